@@ -21,6 +21,9 @@ public enum HostText implements MessageCode {
     RUNS_ON_THIS_HOST("it runs on this host", "er läuft auf diesem Host"),
     IS_THE_HOST("it is the host of this machine", "er ist der Host dieses Computers"),
     SHARES_SERVICE("both restarts affect {0}", "beide Neustarts betreffen {0}"),
+    SHARES_ORDER(
+            "the two restarts take down both sides of an order",
+            "die beiden Neustarts betreffen beide Seiten einer Reihenfolge"),
     GUEST_IS_HELD("the guest {0} would go down with {1}", "der Gast {0} würde mit {1} ausfallen"),
     RESTART_STOPS_SERVICES("a restart of the host {0} would stop {1}", "ein Neustart des Hosts {0} würde {1} stoppen"),
     HOST_SLOT_TOO_OLD(

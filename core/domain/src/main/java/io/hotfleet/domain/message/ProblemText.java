@@ -267,8 +267,8 @@ public enum ProblemText implements MessageCode {
             "Check that the machine is running and that its agent can reach Hotfleet.",
             "Prüfen Sie, ob der Computer läuft und sein Agent Hotfleet erreicht."),
     DO_START_PEER(
-            "Bring back the machine that is down, or remove it from the fleet.",
-            "Nehmen Sie den ausgefallenen Computer wieder in Betrieb, oder entfernen Sie ihn aus der Flotte."),
+            "Bring back the machine that is down or paused, or remove it from the fleet.",
+            "Nehmen Sie den ausgefallenen oder angehaltenen Computer wieder in Betrieb, oder entfernen Sie ihn aus der Flotte."),
     DO_RESTART("The machine needs a restart.", "Der Computer braucht einen Neustart."),
     DO_APPROVE_AT_SOURCE(
             "Make the update source offer the update, for example by approving it in WSUS.",

@@ -109,6 +109,9 @@ public enum WaitText implements MessageCode {
     WITNESS_OFFLINE(
             "the witness is offline, so the cluster or its storage pool needs {0} for quorum",
             "der Zeuge ist offline, daher braucht der Cluster oder sein Speicherpool {0} für das Quorum"),
+    WITNESS_FAILED(
+            "an agent reports that the witness of {0} is not online; bring it online, or replace it",
+            "ein Agent meldet, dass der Zeuge von {0} nicht online ist; schalten Sie ihn online, oder ersetzen Sie ihn"),
     POOL_NEEDS_WITNESS(
             "Microsoft requires a witness for this Storage Spaces Direct pool before {0} restarts; add a witness",
             "Microsoft verlangt für diesen Pool von „Direkte Speicherplätze“ einen Zeugen, bevor {0} neu startet; fügen Sie einen Zeugen hinzu"),
@@ -138,6 +141,7 @@ public enum WaitText implements MessageCode {
     IS_RESTARTING("has not completed its restart", "hat seinen Neustart nicht abgeschlossen"),
     HOLDS_SLOT("holds a restart slot ({0}, until {1})", "hat eine Neustartfreigabe ({0}, bis {1})"),
     IS_DOWN("is down", "ist offline"),
+    IS_PAUSED_NODE("is paused", "ist angehalten"),
     IS_SILENT("has no recent heartbeat", "hat keinen aktuellen Heartbeat"),
     IS_UNKNOWN_AFTER_RESTORE(
             "is in an unknown state after the restore", "ist seit der Wiederherstellung in einem unbekannten Zustand"),
@@ -145,6 +149,7 @@ public enum WaitText implements MessageCode {
             "it is a node of {0}, whose witness this machine hosts",
             "er ist ein Knoten von {0}, dessen Zeuge auf diesem Computer liegt"),
     HOSTS_WITNESS("it hosts the witness of {0}", "auf ihm liegt der Zeuge von {0}"),
+    SAME_CLUSTER("both are nodes of cluster {0}", "beide sind Knoten des Clusters {0}"),
     SAME_GROUP("both are in group {0}", "beide gehören zur Gruppe {0}"),
     SAME_CLAIM("both report that they are nodes of cluster {0}", "beide melden sich als Knoten des Clusters {0}"),
     IS_OUTSIDE_CLUSTER("has left its cluster", "hat seinen Cluster verlassen"),

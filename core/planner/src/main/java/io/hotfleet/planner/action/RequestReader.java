@@ -65,7 +65,7 @@ final class RequestReader {
         RestartRules rules = new RestartRules(
                 fleet,
                 restraints,
-                new RelatedMachines(in.topology().dependencies(), units, restraints, Set.of(), fleet),
+                new RelatedMachines(in.topology().dependencies(), units),
                 Set.of(),
                 Set.copyOf(neverSeen),
                 in.patience().grace());

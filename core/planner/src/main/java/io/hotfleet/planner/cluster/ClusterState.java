@@ -119,13 +119,16 @@ public record ClusterState(Quorum quorum, OutageLog outages, long work, long wor
                 && disk == outages.earlier().diskWitness()
                 && voteless == quorum.voteless()
                 && mode.equals(quorum.mode());
-        return same
-                ? this
-                : changed(
-                        outages.earlier().nodes(),
-                        disk,
-                        votes -> votes.configured(witness, voteless, mode, minute),
-                        minute);
+        if (same) {
+            return this;
+        }
+        // No agent may be left to report the return of a witness that has been removed or replaced.
+        boolean isOtherWitness =
+                witness != quorum.witness() || disk != outages.earlier().diskWitness();
+        ClusterState before =
+                isOtherWitness && outages.hasFailedWitness() ? with(outages.ended(Part.WITNESS, "", minute)) : this;
+        return before.changed(
+                outages.earlier().nodes(), disk, votes -> votes.configured(witness, voteless, mode, minute), minute);
     }
 
     private ClusterState changed(List<String> nodes, boolean diskWitness, UnaryOperator<Quorum> change, long minute) {

@@ -38,7 +38,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Domain controllers that no group covers are related to all other controllers, which they need only as a whole.
 ///
-/// Only registered machines appear here. Immutable once built. [RelatedMachines] is the rule that enforces it.
+/// Only registered machines appear here. Immutable once built. `RestartCheck` enforces it.
 @NullMarked
 public final class Dependencies {
     public static final Dependencies NONE = new Builder().build(ServiceMap.NONE, HostedMachines.NONE);
@@ -60,22 +60,10 @@ public final class Dependencies {
     /// A related machine.
     ///
     /// @param why a clause such as `both are in group dcs`, in which "it" is the related machine
-    /// @param needed false if it only must not restart at the same time, and may be down or unhealthy
-    public record Link(int machine, int unit, Message why, boolean needed) {}
-
-    /// How the machines of a tie stand to the one that has it.
-    private enum Side {
-        WITNESS,
-        GROUP,
-        CLAIM,
-        CLAIMED_NODES,
-        CLAIMANTS,
-        CONTROLLERS,
-        FIRST,
-        THEN;
-
-        boolean isNeeded() {
-            return this != THEN && this != CONTROLLERS && this != CLAIMANTS;
+    public record Link(int machine, int unit, Message why, Relation relation) {
+        /// See [Relation#isNeeded].
+        public boolean needed() {
+            return relation.isNeeded();
         }
     }
 
@@ -88,17 +76,17 @@ public final class Dependencies {
     }
 
     /// The machines to which another one is related for one reason. The members of a group share one instance.
-    private record Tie(Message why, SortedMap<Integer, Integer> unitByMachine, List<Integer> units, Side side) {
-        static Tie of(Message why, Collection<Place> places, Side side) {
+    private record Tie(Message why, SortedMap<Integer, Integer> unitByMachine, List<Integer> units, Relation relation) {
+        static Tie of(Message why, Collection<Place> places, Relation relation) {
             SortedMap<Integer, Integer> unitByMachine = new TreeMap<>();
             places.forEach(place -> unitByMachine.put(place.machine(), place.unit()));
-            return new Tie(why, unitByMachine, List.copyOf(new TreeSet<>(unitByMachine.values())), side);
+            return new Tie(why, unitByMachine, List.copyOf(new TreeSet<>(unitByMachine.values())), relation);
         }
 
         void addLinks(int machine, List<Link> links) {
             unitByMachine.forEach((other, unit) -> {
                 if (other != machine) {
-                    links.add(new Link(other, unit, why, side.isNeeded()));
+                    links.add(new Link(other, unit, why, relation));
                 }
             });
         }
@@ -149,7 +137,7 @@ public final class Dependencies {
     public List<Link> links(int machine) {
         List<Link> links = new ArrayList<>();
         for (Tie tie : ties.getOrDefault(machine, List.of())) {
-            if (tie.side() != Side.CLAIMANTS) {
+            if (tie.relation() != Relation.CLAIMANT) {
                 tie.addLinks(machine, links);
             }
         }
@@ -161,44 +149,44 @@ public final class Dependencies {
     public List<List<Integer>> firsts(int machine) {
         return !hasMachine(machine)
                 ? List.of()
-                : ties(machine, Side.FIRST).map(Tie::units).toList();
+                : ties(machine, Relation.FIRST).map(Tie::units).toList();
     }
 
     /// The domain controllers from which only their role keeps this one apart.
     public List<Link> controllers(int machine) {
-        return linksOn(Side.CONTROLLERS, machine);
+        return linksOn(Relation.CONTROLLER, machine);
     }
 
     /// The nodes of the declared cluster that this machine claims.
     public List<Link> claimedNodes(int machine) {
-        return linksOn(Side.CLAIMED_NODES, machine);
+        return linksOn(Relation.CLAIMED_NODE, machine);
     }
 
     /// The stand-alone machines that claim this node's cluster.
     public List<Link> claimants(int machine) {
-        return linksOn(Side.CLAIMANTS, machine);
+        return linksOn(Relation.CLAIMANT, machine);
     }
 
-    private List<Link> linksOn(Side side, int machine) {
+    private List<Link> linksOn(Relation relation, int machine) {
         List<Link> links = new ArrayList<>();
         for (Tie tie : ties.getOrDefault(machine, List.of())) {
-            if (tie.side() == side) {
+            if (tie.relation() == relation) {
                 tie.addLinks(machine, links);
             }
         }
         return links;
     }
 
-    private Stream<Tie> ties(int machine, Side side) {
-        return ties.getOrDefault(machine, List.of()).stream().filter(tie -> tie.side() == side);
+    private Stream<Tie> ties(int machine, Relation relation) {
+        return ties.getOrDefault(machine, List.of()).stream().filter(tie -> tie.relation() == relation);
     }
 
     /// How the other machine is related to the first; empty if it is not.
     public Optional<Link> link(int machine, int other) {
         for (Tie tie : ties.getOrDefault(machine, List.of())) {
             Integer unit = tie.unitByMachine().get(other);
-            if (unit != null && other != machine && tie.side() != Side.CLAIMANTS) {
-                return Optional.of(new Link(other, unit, tie.why(), tie.side().isNeeded()));
+            if (unit != null && other != machine && tie.relation() != Relation.CLAIMANT) {
+                return Optional.of(new Link(other, unit, tie.why(), tie.relation()));
             }
         }
         return Optional.empty();
@@ -299,14 +287,15 @@ public final class Dependencies {
         private final Map<Integer, List<Integer>> clustersOfHost = new HashMap<>();
         private final Map<Integer, Integer> serverOfCluster = new HashMap<>();
         private final List<Group> groups = new ArrayList<>();
+        private final List<HostedMachines.Order> orders = new ArrayList<>();
 
         /// @param unit of the cluster. Without coordination its nodes are units of their own, and it has no votes
         public void witness(String cluster, int unit, List<Place> nodes, Place host) {
             if (nodes.isEmpty()) {
                 return;
             }
-            add(host, Tie.of(WaitText.NODE_OF_WITNESSED.of(cluster), nodes, Side.WITNESS));
-            Tie toHost = Tie.of(WaitText.HOSTS_WITNESS.of(cluster), List.of(host), Side.WITNESS);
+            add(host, Tie.of(WaitText.NODE_OF_WITNESSED.of(cluster), nodes, Relation.WITNESS));
+            Tie toHost = Tie.of(WaitText.HOSTS_WITNESS.of(cluster), List.of(host), Relation.WITNESS);
             nodes.forEach(node -> add(node, toHost));
             if (nodes.getFirst().unit() == unit) {
                 hostOfCluster.put(unit, host.machine());
@@ -321,7 +310,7 @@ public final class Dependencies {
         }
 
         public void group(MachineGroup group, Collection<Place> machines, List<String> unregistered) {
-            Tie tie = Tie.of(WaitText.SAME_GROUP.of(group.name()), machines, Side.GROUP);
+            Tie tie = Tie.of(WaitText.SAME_GROUP.of(group.name()), machines, Relation.GROUP);
             groups.add(new Group(group, List.copyOf(tie.unitByMachine().keySet()), unregistered));
             if (tie.unitByMachine().size() > 1) {
                 tie.unitByMachine().forEach((machine, unit) -> add(new Place(machine, unit), tie));
@@ -342,8 +331,8 @@ public final class Dependencies {
             List<Place> uncovered =
                     all.stream().filter(one -> !covered.contains(one.machine())).toList();
             if (all.size() > 1 && !uncovered.isEmpty()) {
-                Tie toAll = Tie.of(WaitText.BOTH_CONTROLLERS.of(), all, Side.CONTROLLERS);
-                Tie toUncovered = Tie.of(WaitText.BOTH_CONTROLLERS.of(), uncovered, Side.CONTROLLERS);
+                Tie toAll = Tie.of(WaitText.BOTH_CONTROLLERS.of(), all, Relation.CONTROLLER);
+                Tie toUncovered = Tie.of(WaitText.BOTH_CONTROLLERS.of(), uncovered, Relation.CONTROLLER);
                 all.forEach(one -> add(one, covered.contains(one.machine()) ? toUncovered : toAll));
             }
         }
@@ -351,26 +340,27 @@ public final class Dependencies {
         /// @param declared the cluster's registered nodes; empty if it is not declared
         public void claimedCluster(String name, List<Place> nodes, List<Place> declared) {
             if (!declared.isEmpty()) {
-                Tie toDeclared = Tie.of(WaitText.SAME_CLAIM.of(name), declared, Side.CLAIMED_NODES);
-                Tie toClaimants = Tie.of(WaitText.SAME_CLAIM.of(name), nodes, Side.CLAIMANTS);
+                Tie toDeclared = Tie.of(WaitText.SAME_CLAIM.of(name), declared, Relation.CLAIMED_NODE);
+                Tie toClaimants = Tie.of(WaitText.SAME_CLAIM.of(name), nodes, Relation.CLAIMANT);
                 nodes.forEach(node -> add(node, toDeclared));
                 declared.forEach(node -> add(node, toClaimants));
             }
             if (nodes.size() > 1) {
-                Tie tie = Tie.of(WaitText.SAME_CLAIM.of(name), nodes, Side.CLAIM);
+                Tie tie = Tie.of(WaitText.SAME_CLAIM.of(name), nodes, Relation.FELLOW_CLAIMANT);
                 nodes.forEach(node -> add(node, tie));
             }
         }
 
         public void order(List<Place> first, List<Place> then) {
-            Tie toFirst = Tie.of(WaitText.COMES_FIRST.of(), first, Side.FIRST);
-            Tie toThen = Tie.of(WaitText.COMES_LATER.of(), then, Side.THEN);
+            orders.add(new HostedMachines.Order(first, then));
+            Tie toFirst = Tie.of(WaitText.COMES_FIRST.of(), first, Relation.FIRST);
+            Tie toThen = Tie.of(WaitText.COMES_LATER.of(), then, Relation.THEN);
             first.forEach(place -> add(place, toThen));
             then.forEach(place -> add(place, toFirst));
         }
 
         public Dependencies build(ServiceMap serviceMap, HostedMachines hosts) {
-            return new Dependencies(this, serviceMap, hosts);
+            return new Dependencies(this, serviceMap, hosts.withOrders(orders));
         }
 
         private void add(Place place, Tie tie) {

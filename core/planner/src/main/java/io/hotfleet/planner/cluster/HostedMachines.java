@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// What the placements of a [ServiceMap] mean for restarts. A host's restart is an outage of each guest that stays on
@@ -34,6 +35,7 @@ public final class HostedMachines {
     private final Map<Integer, Map<Integer, Carried>> byHost = new TreeMap<>();
     private final Map<Integer, List<Carried>> byGuest = new HashMap<>();
     private final Map<Integer, List<Stake>> stakes = new HashMap<>();
+    private final Map<Integer, List<OrderStake>> orderStakes = new HashMap<>();
     private final Map<Integer, List<Service>> stopped = new HashMap<>();
     private final Map<Integer, List<Service>> holding = new HashMap<>();
     private final Map<Integer, List<int[]>> neighbours = new HashMap<>();
@@ -49,6 +51,17 @@ public final class HostedMachines {
     /// @param via that participant: the restarting machine itself, or its guest
     /// @param hosts those of all participants
     public record Stake(Place via, Service service, List<Place> hosts) {}
+
+    /// One entry of the policy's order.
+    record Order(List<Place> first, List<Place> then) {}
+
+    /// A restart takes a machine on one side of an order down, and a machine on either side is a guest.
+    ///
+    /// @param via that machine: the restarting one itself, or its guest
+    /// @param others the other side
+    /// @param relation what they are to it
+    /// @param hosts those of the other side
+    public record OrderStake(Place via, List<Place> others, Relation relation, List<Place> hosts) {}
 
     private HostedMachines() {}
 
@@ -74,12 +87,7 @@ public final class HostedMachines {
             boolean hasOtherHost = hasHostOutside
                     || placements.drains(host.machine())
                     || allHosts.stream().anyMatch(other -> !loss.machines().contains(other.machine()));
-            built.addStopped(
-                    host.machine(),
-                    loss,
-                    service -> hasOtherHost
-                            && service.kind() != Service.Kind.GENERAL_GROUP
-                            && !policy.allowsOutageOf(service.name()));
+            built.addStopped(host.machine(), loss, service -> !RestartException.mayStop(service, policy, hasOtherHost));
         }
         map.services().forEach(built::addService);
         return built;
@@ -129,11 +137,7 @@ public final class HostedMachines {
 
     private void addService(Service service) {
         Set<Place> involved = new LinkedHashSet<>(service.participants());
-        List<Place> hosts = involved.stream()
-                .flatMap(one -> hostsOf(one.machine()).stream())
-                .map(Carried::host)
-                .distinct()
-                .toList();
+        List<Place> hosts = hostsOf(involved);
         involved.addAll(service.claimants());
         if (involved.stream().noneMatch(one -> byGuest.containsKey(one.machine()))) {
             return;
@@ -151,6 +155,60 @@ public final class HostedMachines {
         involved.forEach(place -> relate(place, units));
     }
 
+    /// The order is resolved after the rings, which depend on the hosts that are held.
+    HostedMachines withOrders(List<Order> orders) {
+        if (isEmpty() || orders.isEmpty()) {
+            return this;
+        }
+        HostedMachines built = new HostedMachines();
+        built.byHost.putAll(byHost);
+        built.byGuest.putAll(byGuest);
+        built.stakes.putAll(stakes);
+        built.stopped.putAll(stopped);
+        built.holding.putAll(holding);
+        neighbours.forEach((unit, others) -> built.neighbours.put(unit, new ArrayList<>(others)));
+        built.machines.or(machines);
+        for (Order order : orders) {
+            if (!hostsOf(order.first()).isEmpty() || !hostsOf(order.then()).isEmpty()) {
+                built.addSide(order.then(), order.first(), Relation.FIRST);
+                built.addSide(order.first(), order.then(), Relation.THEN);
+            }
+        }
+        return built;
+    }
+
+    private void addSide(List<Place> side, List<Place> others, Relation relation) {
+        List<Place> hosts = hostsOf(others);
+        int[] units = Stream.concat(others.stream(), hosts.stream())
+                .mapToInt(Place::unit)
+                .distinct()
+                .toArray();
+        Set<Place> involved = new LinkedHashSet<>(side);
+        for (Place via : side) {
+            OrderStake stake = new OrderStake(via, others, relation, hosts);
+            orderStakes
+                    .computeIfAbsent(via.machine(), absent -> new ArrayList<>(1))
+                    .add(stake);
+            for (Carried carried : hostsOf(via.machine())) {
+                // A host needs one stake, however many of its guests are on this side.
+                if (involved.add(carried.host())) {
+                    orderStakes
+                            .computeIfAbsent(carried.host().machine(), absent -> new ArrayList<>(1))
+                            .add(stake);
+                }
+            }
+        }
+        involved.forEach(place -> relate(place, units));
+    }
+
+    private List<Place> hostsOf(Collection<Place> guests) {
+        return guests.stream()
+                .flatMap(one -> hostsOf(one.machine()).stream())
+                .map(Carried::host)
+                .distinct()
+                .toList();
+    }
+
     private void relate(Place place, int[] units) {
         machines.set(place.machine());
         neighbours.computeIfAbsent(place.unit(), absent -> new ArrayList<>(1)).add(units);
@@ -160,7 +218,7 @@ public final class HostedMachines {
         return byHost.isEmpty();
     }
 
-    /// Whether it is a host, a guest that stays, or a partner of such a guest.
+    /// Whether it is a host, a guest that stays, or a partner of such a guest in a service or an order.
     public boolean concerns(int machine) {
         return machines.get(machine);
     }
@@ -198,6 +256,18 @@ public final class HostedMachines {
         return stakes.getOrDefault(machine, List.of());
     }
 
+    public List<OrderStake> orderStakes(int machine) {
+        return orderStakes.getOrDefault(machine, List.of());
+    }
+
+    /// Whether the restart of one machine takes down a side of an order, and that of the other its other side.
+    public boolean areOrdered(int machine, int other) {
+        return orderStakes(machine).stream()
+                .flatMap(stake -> stake.others().stream())
+                .filter(place -> !carries(machine, place.machine()))
+                .anyMatch(place -> place.machine() == other || carries(other, place.machine()));
+    }
+
     /// A service from which the restart of either machine takes a participant.
     public Optional<Service> sharedService(int machine, int other) {
         List<Service> theirs = stakes(other).stream().map(Stake::service).toList();
@@ -229,7 +299,7 @@ public final class HostedMachines {
         return Optional.of(HostText.RESTART_STOPS_SERVICES.of(host.name(), services));
     }
 
-    /// These units, their hosts and guests, and the units with a stake in the same services. Unlike
+    /// These units, their hosts and guests, and the units with a stake in the same services and orders. Unlike
     /// [Dependencies#connected], it goes only one step, because hosts connect almost all of a virtual estate.
     public Set<Integer> withNeighbours(Collection<Integer> units) {
         Set<Integer> found = new HashSet<>(units);

@@ -13,6 +13,7 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.RequestStep;
 import io.hotfleet.planner.restart.HostTurns;
+import io.hotfleet.planner.restart.PartnerTurns;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.restart.Restraints;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 ///    is held with the first obstacle, or rests.
 /// 5. If the unit is to wait, repeat these steps for the work that is exempt from windows or from a freeze. If it has
 ///    a request, repeat them for the requested work, whose command takes precedence.
-/// 6. A restart finally waits for its turn among the [RelatedMachines], and any work for that among [HostTurns].
+/// 6. A restart finally waits for its turn among [PartnerTurns], and any work for that among [HostTurns].
 ///
 /// The guarantees:
 ///
@@ -133,12 +134,8 @@ public final class UnitDecider {
         }
         Command command = act.command();
         Optional<Hold> wait = command.restart()
-                ? rules.related()
-                        .turn(
-                                unit,
-                                unit.unit().member(command.machine()),
-                                minute,
-                                other -> readyToRestart(other, minute))
+                ? new PartnerTurns(rules, this::readyToRestart)
+                        .turn(unit, unit.unit().member(command.machine()), minute)
                 : Optional.empty();
         wait = wait.or(() -> new HostTurns(rules, this::readyToRestart, this::fitsRestart).turn(unit, command, minute));
         return wait.isPresent() ? wait.get() : decision;
@@ -391,14 +388,10 @@ public final class UnitDecider {
                         || (work.action() == Action.INSTALL && work.selected() == null))) {
             return new Obstacle(WaitCode.NODE_REPORT, RolloutReason.REPORTS_ONLY.of(member.name()));
         }
-        Obstacle awaited = rules.awaited(unit, member, work.restart(), minute);
-        if (awaited != null) {
-            return awaited;
-        }
-        Obstacle refusal = work.restart() ? rules.refusalBesideAwaited(unit, member, minute) : null;
-        return refusal != null && refusal.code() != WaitCode.RELATED_MACHINE
-                ? refusal
-                : timing.windowTooShort(unit, work, minute);
+        Obstacle refusal = work.restart()
+                ? rules.refusalBeyondTurn(unit, member, minute)
+                : rules.obstacleToHotpatch(unit, member, minute);
+        return refusal == null ? timing.windowTooShort(unit, work, minute) : refusal;
     }
 
     boolean isExternal() {

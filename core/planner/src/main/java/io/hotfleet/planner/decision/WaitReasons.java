@@ -131,10 +131,7 @@ public record WaitReasons(UnitDecider decider) {
     }
 
     private Optional<Obstacle> related(UnitSnapshot unit, Member member, long minute) {
-        return decider.rules
-                .related()
-                .refusal(unit.unit(), member, minute)
-                .or(() -> Optional.ofNullable(decider.rules.hosts().refusal(member, minute)));
+        return Optional.ofNullable(decider.rules.refusal(unit, member, minute));
     }
 
     private static Optional<Obstacle> because(WaitCode code, Message message) {

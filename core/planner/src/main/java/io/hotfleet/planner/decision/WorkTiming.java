@@ -263,7 +263,7 @@ final class WorkTiming {
         for (int i = 0; i < unit.nodes().size(); i++) {
             Node node = unit.nodes().get(i);
             next = Math.min(next, node.marks().nextChange(minute));
-            next = Math.min(next, rules.nextChange(unit.unit().members().get(i), minute));
+            next = Math.min(next, rules.nextChange(unit, unit.unit().members().get(i), minute));
             next = Math.min(next, selector.entitlements().nextChange(node.machine(), minute));
             if (node.failure() != null && node.failure().retryAt() > minute) {
                 next = Math.min(next, node.failure().retryAt());

@@ -7,7 +7,6 @@ import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
-import io.hotfleet.planner.restart.RelatedMachines.Busy;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Decision.Hold;
 import io.hotfleet.planner.wait.WaitCode;
@@ -43,9 +42,11 @@ public record HostTurns(RestartRules rules, Readiness ready, Timing timing) {
         if (!hosts.concerns(command.machine())) {
             return Optional.empty();
         }
-        Busy busy = command.restart() ? rules.hosts().busy(own.unit().member(command.machine()), minute) : null;
+        Refusal busy = command.restart()
+                ? new RestartCheck(rules, own, own.unit().member(command.machine()), minute).turnOfHost()
+                : null;
         if (busy != null) {
-            return Optional.of(new Hold(busy.again(), WaitCode.RELATED_MACHINE, busy.reason()));
+            return Optional.of(busy.hold());
         }
         Map<Place, Message> rivals = new LinkedHashMap<>();
         hosts.hostsOf(command.machine()).forEach(carried -> rivals.put(carried.host(), HostText.IS_THE_HOST.of()));
@@ -54,11 +55,14 @@ public record HostTurns(RestartRules rules, Readiness ready, Timing timing) {
                 Message why = HostText.SHARES_SERVICE.of(stake.service().name());
                 stake.hosts().forEach(host -> rivals.putIfAbsent(host, why));
             }
+            for (HostedMachines.OrderStake stake : hosts.orderStakes(command.machine())) {
+                stake.hosts().forEach(host -> rivals.putIfAbsent(host, HostText.SHARES_ORDER.of()));
+            }
         }
         for (Map.Entry<Place, Message> rival : rivals.entrySet()) {
             UnitSnapshot unit = rules.related().units().unit(rival.getKey().unit());
             Member host = unit.unit().member(rival.getKey().machine());
-            long until = comesFirst(unit, own) ? precedence(unit, host, command, minute) : minute;
+            long until = PartnerTurns.comesFirst(unit, own) ? precedence(unit, host, command, minute) : minute;
             if (until > minute) {
                 return Optional.of(new Hold(
                         until, WaitCode.RELATED_MACHINE, WaitText.RESTARTS_FIRST.of(host.name(), rival.getValue())));
@@ -67,19 +71,14 @@ public record HostTurns(RestartRules rules, Readiness ready, Timing timing) {
         return Optional.empty();
     }
 
-    private static boolean comesFirst(UnitSnapshot host, UnitSnapshot own) {
-        return host.state().open() == null
-                && host.state().deferrals() == 0
-                && RelatedMachines.BY_TURN.compare(host, own) < 0;
-    }
-
     /// Until when a command waits for the host.
     private long precedence(UnitSnapshot unit, Member host, Command command, long minute) {
-        if (!isReady(unit, host, minute) || rules.related().busy(unit.unit(), host, minute) != null) {
+        RestartCheck check = new RestartCheck(rules, unit, host, minute);
+        if (!isReady(unit, host, minute) || check.busyPartner() != null) {
             return minute;
         }
-        Busy partner = rules.hosts().busyPartner(host, minute);
-        Busy guest = rules.hosts().busyGuest(host, minute);
+        Refusal partner = check.busyPartnerOfGuests();
+        Refusal guest = rules.hosts().busyGuest(host, minute);
         if (partner == null && guest == null) {
             return unit.state().next() <= minute ? minute + 1 : minute;
         }

@@ -380,8 +380,7 @@ final class LiveDecisions {
 
         Restraints restraints = in.state().restraints().restraints(readable).get();
         FleetDefinition fleet = in.plan().definition();
-        RelatedMachines related =
-                new RelatedMachines(in.topology().dependencies(), nearby, restraints, Set.of(), fleet);
+        RelatedMachines related = new RelatedMachines(in.topology().dependencies(), nearby);
         return new UnitDecider(
                 in.selector(rollouts),
                 new RestartRules(fleet, restraints, related, Set.of(), liveness.neverSeen(), patience.grace()),
@@ -516,7 +515,7 @@ final class LiveDecisions {
     /// An installation waits for an overdue verdict, but a removal does not, even one that was to go last. A decision
     /// for an earlier minute is taken again for this one, in which a removal may come first.
     private Decision awaitVerdict(UnitDecider planner, UnitSnapshot unit, long at) {
-        Decision decision = liveness.vet(unit, planner.decide(unit, at), in.topology(), planner.rules());
+        Decision decision = liveness.vet(unit, planner.decide(unit, at), planner.rules(), at);
         if (!(decision instanceof Decision.Act act) || act.command().action() != Command.Action.INSTALL) {
             return decision;
         }
@@ -526,8 +525,7 @@ final class LiveDecisions {
         if (!verdictOverdue) {
             return decision;
         }
-        Decision other =
-                liveness.vet(unit, planner.withoutInstallations().decide(unit, at), in.topology(), planner.rules());
+        Decision other = liveness.vet(unit, planner.withoutInstallations().decide(unit, at), planner.rules(), at);
         return other instanceof Decision.Act
                 ? other
                 : new Decision.Wait(at < minute ? minute : minute + 1, HealthGate.OVERDUE.code());

@@ -2,7 +2,6 @@ package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.restart.RestartRules;
@@ -12,7 +11,6 @@ import io.hotfleet.planner.state.Liveness.Change;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
-import io.hotfleet.planner.unit.UnitSource;
 import io.hotfleet.planner.wait.Decision;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.Collection;
@@ -90,31 +88,16 @@ final class LivenessCheck {
     }
 
     /// A restart also needs the heartbeats of related machines, whose units must have been checked.
-    Decision vet(UnitSnapshot unit, Decision decision, Topology topology, RestartRules rules) {
+    Decision vet(UnitSnapshot unit, Decision decision, RestartRules rules, long minute) {
         if (!(decision instanceof Decision.Act act) || unseen.isEmpty()) {
             return decision;
         }
-        UnitSource units = rules.related().units();
         Stream<Member> own = unit.unit().members().stream()
                 .filter(member -> unit.node(member.number()).online());
         Stream<Member> related = act.command().restart()
-                ? Stream.concat(
-                                topology.dependencies().links(act.command().machine()).stream()
-                                        .filter(Dependencies.Link::needed),
-                                topology
-                                        .dependencies()
-                                        .controllers(act.command().machine())
-                                        .stream()
-                                        .filter(link -> units.unit(link.unit())
-                                                .node(link.machine())
-                                                .online()))
-                        .map(link -> topology.machine(link.machine()))
+                ? rules.reliedOn(unit, unit.unit().member(act.command().machine()), minute).stream()
+                        .map(in.topology()::machine)
                 : Stream.empty();
-        if (act.command().restart()) {
-            List<Dependencies.Link> ofGuests = rules.hosts()
-                    .partnersOfGuests(unit.unit().member(act.command().machine()));
-            related = Stream.concat(related, ofGuests.stream().map(link -> topology.machine(link.machine())));
-        }
         List<Member> missing = Stream.concat(own, related)
                 .filter(member -> unseen.contains(member.number()) && !neverSeen.contains(member.number()))
                 .distinct()

@@ -4,7 +4,7 @@
 /// `SimulatedAgent`, which carries out its commands. Simulations differ in their `WorkDurations` and `Conditions`.
 ///
 /// node-simulator has machines of its own, but takes their decisions from `AgentClusterCheck` and `Supersession`, and
-// their
+/// their
 /// times from `WorkDurations`.
 @NullMarked
 package io.hotfleet.planner.simulation;

@@ -219,7 +219,7 @@ record SlotRules(
         }
         boolean staysUp = RestartSlot.staysUp(holder, open);
         return staysUp
-                ? Optional.ofNullable(restartRules().awaited(snapshot, who.member(), false, minute))
+                ? Optional.ofNullable(restartRules().obstacleToHotpatch(snapshot, who.member(), minute))
                 : Optional.ofNullable(restartRules().refusal(snapshot, who.member(), minute));
     }
 
@@ -232,12 +232,7 @@ record SlotRules(
     }
 
     private RelatedMachines related() {
-        return new RelatedMachines(
-                known.topology().dependencies(),
-                units::get,
-                restraints,
-                silent,
-                known.plan().definition());
+        return new RelatedMachines(known.topology().dependencies(), units::get);
     }
 
     private static Function<Message, Obstacle> as(WaitCode code) {

@@ -101,7 +101,7 @@ public final class Scheduler {
         this.rings = Rings.load(state, fleet, until);
         this.dependencies = fleet.topology().dependencies();
         FleetDefinition definition = fleet.plan().definition();
-        RelatedMachines related = RelatedMachines.stepped(dependencies, units, definition);
+        RelatedMachines related = RelatedMachines.stepped(dependencies, units);
         this.planner = new UnitDecider(
                 new UpdateSelector(fleet.plan(), fleet.entitlements(), rings.gate()),
                 new RestartRules(definition, Restraints.NONE, related, Set.of(), Set.of(), 0));

@@ -4,6 +4,8 @@ import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import java.util.List;
@@ -61,6 +63,13 @@ abstract class HostStory extends FleetStory {
 
     void listsVms(String host, ReportedVm... vms) {
         fleet.reportGuests(number(host), List.of(vms));
+    }
+
+    void notice(String machine, ReportMeaning.ReportCode code) {
+        NodeReport.Outcome progress = NodeReport.Outcome.PROGRESS;
+        NodeReport report = new NodeReport(
+                number(machine), node(machine).seq() + 1, fleet.minute(), 0, null, progress, null, 0, 0, 0, null);
+        fleet.report(report.restated(0, progress, null, new ReportMeaning(code, null, null)), true);
     }
 
     static ReportedVm running(String name) {

@@ -9,7 +9,6 @@ import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.UpdatePlan;
-import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.cluster.Quorum;
@@ -589,13 +588,6 @@ class HostsAndGuestsTest extends HostStory {
         return PresentServices.of(fleet, Set.of()).stoppingHosts().values().stream()
                 .flatMap(List::stream)
                 .toList();
-    }
-
-    private void notice(String machine, ReportMeaning.ReportCode code) {
-        NodeReport.Outcome progress = NodeReport.Outcome.PROGRESS;
-        NodeReport report = new NodeReport(
-                number(machine), node(machine).seq() + 1, Minutes.of(now), 0, null, progress, null, 0, 0, 0, null);
-        fleet.report(report.restated(0, progress, null, new ReportMeaning(code, null, null)), true);
     }
 
     private UpdatePlan plan() {

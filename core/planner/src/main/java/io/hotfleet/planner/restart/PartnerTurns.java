@@ -1,0 +1,56 @@
+package io.hotfleet.planner.restart;
+
+import io.hotfleet.domain.message.WaitText;
+import io.hotfleet.planner.cluster.Dependencies.Link;
+import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.wait.Decision.Hold;
+import io.hotfleet.planner.wait.WaitCode;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Whose turn it is among related machines.
+///
+/// A machine that waits holds nothing, so there is no deadlock. To prevent starvation, units are ordered
+/// [RelatedMachines#BY_TURN], and a unit lets a related machine of an earlier unit go first if that one is ready to
+/// restart and waits only for commands that are still within their expected duration. A witness host therefore gets its
+/// turn between the nodes of several busy clusters, but a host that is blocked by a failed machine delays no other
+/// cluster.
+@NullMarked
+public record PartnerTurns(RestartRules rules, HostTurns.Readiness ready) {
+
+    /// The wait of a machine that could otherwise restart now; empty if it is its turn.
+    public Optional<Hold> turn(UnitSnapshot own, Member member, long minute) {
+        Refusal busy = new RestartCheck(rules, own, member, minute).busyPartner();
+        if (busy != null) {
+            return Optional.of(busy.hold());
+        }
+        for (Link link : rules.related().links(own.unit(), member)) {
+            UnitSnapshot other = rules.related().units().unit(link.unit());
+            Member first = comesFirst(other, own) ? ready.of(other, minute).orElse(null) : null;
+            if (first != null && first.number() == link.machine()) {
+                long until = precedence(other, first, minute);
+                if (until > minute) {
+                    return Optional.of(new Hold(
+                            until, WaitCode.RELATED_MACHINE, WaitText.RESTARTS_FIRST.of(first.name(), link.why())));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    static boolean comesFirst(UnitSnapshot other, UnitSnapshot own) {
+        return other.state().open() == null
+                && other.state().deferrals() == 0
+                && RelatedMachines.BY_TURN.compare(other, own) < 0;
+    }
+
+    /// Until when others wait for a machine that is ready to restart.
+    private long precedence(UnitSnapshot unit, Member member, long minute) {
+        Refusal busy = new RestartCheck(rules, unit, member, minute).busyPartner();
+        if (busy == null) {
+            return unit.state().next() <= minute ? minute + 1 : minute;
+        }
+        return Math.min(busy.again(), busy.expected());
+    }
+}

@@ -1,0 +1,284 @@
+package io.hotfleet.planner.live;
+
+import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.planner.action.Holds;
+import io.hotfleet.planner.action.Restore;
+import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.ReportMeaning;
+import io.hotfleet.planner.machine.RequestAction;
+import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.slot.SlotCandidate;
+import io.hotfleet.planner.slot.SlotGrants;
+import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.topology.ClusterSpec;
+import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.unit.UnitStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/// A fleet of four or five machines that real reports and requests have brought into a given state. `guest` runs on
+/// `host`, and its `partner` on `other-host`. Some layouts have a physical `third`.
+final class SmallEstate extends HostStory {
+    static final String GUEST = "guest";
+    static final String HOST = "host";
+    static final String PARTNER = "partner";
+    static final String OTHER_HOST = "other-host";
+    static final String THIRD = "third";
+
+    /// The guest's cluster, which has a state of its own.
+    static final String CLUSTER = "sql";
+
+    enum Layout {
+        /// Two nodes with a cloud witness and a storage pool.
+        CLUSTER,
+        /// Both report a cluster that nobody has declared.
+        CLAIMED_CLUSTER,
+        /// The guest and the third machine are the nodes, and the partner hosts their witness.
+        WITNESS_HOST,
+        /// Only the hosts' reports say where the two members run.
+        REPORTED_GROUP,
+        GROUP_WITHOUT_HEARTBEATS,
+        /// Three of them, which only their role ties.
+        CONTROLLERS,
+        PARTNER_COMES_FIRST,
+        PARTNER_COMES_LATER,
+        /// The guest claims the declared cluster of the partner and the third machine.
+        GUEST_CLAIMS,
+        /// The partner claims the declared cluster of the guest and the third machine.
+        PARTNER_CLAIMS;
+
+        boolean isReported() {
+            return this == REPORTED_GROUP || this == GROUP_WITHOUT_HEARTBEATS;
+        }
+    }
+
+    enum State {
+        UP,
+        HOTPATCHING,
+        RESTARTING,
+        HOLDS_SLOT,
+        /// It began a restart a day ago, and still sends heartbeats.
+        OVERDUE,
+        /// Its restart command was withdrawn, but may have reached it.
+        WITHDRAWN,
+        DOWN,
+        DOWN_FOR_A_DAY,
+        /// Its heartbeats have stopped, and no round has noticed that yet.
+        SILENT,
+        NEVER_SEEN,
+        /// It sends no heartbeats, and its host reports it as stopped.
+        STOPPED,
+        /// It has not reported since a restore.
+        UNCONFIRMED,
+        OUTSIDE_CLUSTER,
+        PAUSED,
+        WITNESS_FAILED,
+        RESYNCHRONISING
+    }
+
+    private final Layout layout;
+    private final Map<String, State> states;
+    private final boolean reached;
+
+    SmallEstate(Layout layout, Map<String, State> states) {
+        this.layout = layout;
+        this.states = states;
+        register();
+        settle();
+        boolean permitted = in(State.HOTPATCHING).stream().allMatch(this::begins);
+        permitted &= passADay();
+        restore();
+        permitted &= permit();
+        reached = permitted;
+        fail();
+    }
+
+    /// False if the engine refused a restart that the state needs, such as the second one of a pair.
+    boolean isReached() {
+        return reached;
+    }
+
+    boolean getsSlot(String machine) {
+        LiveContext in = fleet.context();
+        MaintenanceWindow.Span span = new MaintenanceWindow.Span(in.minute(), in.minute());
+        SlotCandidate who = SlotCandidate.of(in.topology(), in.topology().machine(number(machine)));
+        return new SlotGrants(in, "cau", span, now.plusSeconds(3_600)).judge(List.of(who))
+                instanceof SlotGrants.Granted;
+    }
+
+    /// This changes the state.
+    boolean getsCommand(String machine) {
+        submit(machine, RequestAction.RESTART, machine);
+        settle(Duration.ofMinutes(1));
+        return hasCommand(machine);
+    }
+
+    private void register() {
+        heartbeatSeconds = layout == Layout.GROUP_WITHOUT_HEARTBEATS ? null : heartbeatSeconds;
+        switch (layout) {
+            case CONTROLLERS -> create(AUTO);
+            case PARTNER_COMES_FIRST -> create("'order': [{'first': ['partner'], 'then': ['guest']}]");
+            case PARTNER_COMES_LATER -> create("'order': [{'first': ['guest'], 'then': ['partner']}]");
+            default -> create();
+        }
+        add(null, HOST, OTHER_HOST);
+        switch (layout) {
+            case CLUSTER -> declare(null, new Quorum.Mode(true, true), GUEST, PARTNER);
+            case CLAIMED_CLUSTER -> claim(GUEST, PARTNER);
+            case WITNESS_HOST -> {
+                add(null, PARTNER);
+                declare(PARTNER, Quorum.Mode.DEFAULT, GUEST, THIRD);
+            }
+            case REPORTED_GROUP, GROUP_WITHOUT_HEARTBEATS -> {
+                add(null, GUEST, PARTNER);
+                fleet.register(new MachineGroup("web", MachineGroup.Kind.GENERAL, List.of(GUEST, PARTNER)));
+            }
+            case CONTROLLERS -> {
+                roles = List.of("domain-controller");
+                add(null, GUEST, PARTNER, THIRD);
+            }
+            case PARTNER_COMES_FIRST, PARTNER_COMES_LATER -> add(null, GUEST, PARTNER);
+            case GUEST_CLAIMS -> {
+                declare(null, Quorum.Mode.DEFAULT, PARTNER, THIRD);
+                claim(GUEST);
+            }
+            case PARTNER_CLAIMS -> {
+                declare(null, Quorum.Mode.DEFAULT, GUEST, THIRD);
+                claim(PARTNER);
+            }
+        }
+        if (!layout.isReported()) {
+            List<Placement> placements = List.of(
+                    Placement.on(HOST, List.of(GUEST), List.of()),
+                    Placement.on(OTHER_HOST, List.of(PARTNER), List.of()));
+            fleet.setPolicy(fleet.model().plan().definition().policy().with(PolicySetting.PLACEMENTS, placements));
+        }
+        list(HOST, GUEST, states.get(GUEST) != State.DOWN);
+        list(OTHER_HOST, PARTNER, states.get(PARTNER) != State.STOPPED);
+        silent.addAll(in(State.NEVER_SEEN));
+        silent.addAll(in(State.STOPPED));
+    }
+
+    private void add(String cluster, String... machines) {
+        for (String machine : machines) {
+            installed = states.get(machine) == State.HOTPATCHING ? BASELINE : HOTPATCH;
+            register(cluster, List.of(machine));
+        }
+    }
+
+    private void declare(String witnessHost, Quorum.Mode mode, String... nodes) {
+        fleet.register(new ClusterSpec(CLUSTER, true, null, null, List.of(nodes), List.of(), witnessHost, mode));
+        add(CLUSTER, nodes);
+    }
+
+    private void claim(String... machines) {
+        add(null, machines);
+        for (String machine : machines) {
+            fleet.reportFacts(number(machine), new Membership.Reported(List.of(), CLUSTER, null));
+        }
+    }
+
+    private void list(String host, String guest, boolean runs) {
+        if (layout.isReported() || !runs) {
+            fleet.reportGuests(number(host), List.of(new ReportedVm(guest, null, null, runs, false, false)));
+        }
+    }
+
+    private boolean passADay() {
+        boolean permitted = in(State.OVERDUE).stream().allMatch(machine -> getsCommand(machine) && begins(machine));
+        in(State.DOWN_FOR_A_DAY).forEach(this::switchOff);
+        if (states.containsValue(State.OVERDUE) || states.containsValue(State.DOWN_FOR_A_DAY)) {
+            settle();
+            settle(Duration.ofHours(25));
+        }
+        return permitted;
+    }
+
+    private void restore() {
+        if (!states.containsValue(State.UNCONFIRMED)) {
+            return;
+        }
+        new Restore(fleet.holds(), fleet.minute()).begin(now);
+        fleet.context().topology().machines().toList().forEach(member -> {
+            if (states.get(member.name()) != State.UNCONFIRMED && !silent.contains(member.name())) {
+                report(member.name(), Outcome.ONLINE, node(member.name()).kb(), "present");
+            }
+        });
+        settle();
+        new Holds(fleet).resume(false);
+    }
+
+    private boolean permit() {
+        boolean permitted = in(State.RESTARTING).stream().allMatch(machine -> getsCommand(machine) && begins(machine));
+        permitted &= in(State.HOLDS_SLOT).stream()
+                .allMatch(machine -> slot(machine, "cau").equals("GRANTED"));
+        for (String machine : in(State.WITHDRAWN)) {
+            permitted &= getsCommand(machine);
+            requests().cancel(machine, "operator");
+        }
+        // A restore withdraws even the commands that have begun.
+        return permitted
+                && in(State.OVERDUE).stream().allMatch(this::hasCommand)
+                && in(State.HOTPATCHING).stream().allMatch(this::hasCommand);
+    }
+
+    private void fail() {
+        in(State.OUTSIDE_CLUSTER).forEach(node -> report(node, Outcome.PROGRESS, null, ReportMeaning.OUTSIDE_CLUSTER));
+        in(State.PAUSED).forEach(node -> report(node, Outcome.PROGRESS, null, ReportMeaning.PAUSED));
+        if (states.get(CLUSTER) == State.WITNESS_FAILED) {
+            notice(GUEST, ReportMeaning.ReportCode.WITNESS_OFFLINE);
+        }
+        in(State.DOWN).forEach(this::switchOff);
+        settle();
+        if (states.get(CLUSTER) == State.RESYNCHRONISING) {
+            resynchronise();
+        }
+        if (states.containsValue(State.SILENT)) {
+            fallSilent();
+        }
+    }
+
+    private void resynchronise() {
+        LiveContext in = fleet.context();
+        int unit = in.topology().unitNumberOf(number(GUEST));
+        UnitSnapshot before = in.load(List.of(unit)).get(unit);
+        in.state()
+                .saveUnits(List.of(
+                        new UnitStore.Change(before, before.with(before.state().soakingFrom(in.minute() + 60)))));
+    }
+
+    private void fallSilent() {
+        silent.addAll(in(State.SILENT));
+        now = now.plus(Duration.ofMinutes(11));
+        fleet.setTime(now);
+        fleet.context()
+                .topology()
+                .machines()
+                .filter(member -> !silent.contains(member.name()))
+                .forEach(member ->
+                        fleet.heartbeat(member.number(), node(member.name()).seq()));
+    }
+
+    private boolean begins(String machine) {
+        if (hasCommand(machine)) {
+            fleet.start(command(machine));
+        }
+        return hasCommand(machine);
+    }
+
+    private boolean hasCommand(String machine) {
+        return fleet.feed(0).stream().anyMatch(command -> command.machine() == number(machine));
+    }
+
+    private List<String> in(State state) {
+        return states.keySet().stream()
+                .filter(name -> states.get(name) == state)
+                .toList();
+    }
+}
