@@ -2,6 +2,7 @@ package io.hotfleet.cli.command;
 
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
+import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.stack.Failure;
@@ -20,6 +21,19 @@ final class ColumnOption {
             paramLabel = "COLUMN=HEADING",
             description = "the heading of a column in your tables, such as name=\"Server ID\"; repeatable")
     private List<String> columns = new ArrayList<>();
+
+    @Option(
+            names = "--value",
+            paramLabel = "HEADING: CELL=MEANING",
+            description =
+                    "what a cell means: a system, a window, a patch group, test, production, keep or leave-out; repeatable")
+    private List<String> values = new ArrayList<>();
+
+    @Option(
+            names = "--header-row",
+            paramLabel = "ROW",
+            description = "the number of the row with the headings; 0 if there is none")
+    private @Nullable Integer headerRow;
 
     @Option(
             names = "--leave-out",
@@ -43,6 +57,10 @@ final class ColumnOption {
         List<String> choices = new ArrayList<>(validated("--column", "", columns));
         choices.addAll(validated("--leave-out", TableChoices.LEAVE_OUT, leaveOut));
         choices.addAll(validated("--keep", TableChoices.KEEP, keep));
+        choices.addAll(validated("--value", TableAnswers.VALUE, values));
+        if (headerRow != null) {
+            choices.addAll(validated("--header-row", TableAnswers.HEADER, List.of(headerRow.toString())));
+        }
         if (hotpatching != null) {
             choices.add(hotpatching.choice());
         }

@@ -28,8 +28,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @NullMarked
 @Command(name = "init", mixinStandardHelpOptions = true, description = "Write a commented fleet file to start from.")
@@ -60,6 +62,9 @@ final class InitCommand implements Runnable {
     @Mixin
     private DetailsOption details = new DetailsOption();
 
+    @Spec
+    private @Nullable CommandSpec spec;
+
     @Override
     public void run() {
         OutputFile output = OutputFile.of(file);
@@ -68,7 +73,7 @@ final class InitCommand implements Runnable {
         }
         Pace chosen = pace();
         if (setup != null) {
-            setup.write(output, file, columns, chosen, details);
+            setup.write(output, file, columns, chosen, details, arguments());
             return;
         }
         output.write(chosen == Pace.PROMPT ? promptExample() : example());
@@ -76,6 +81,15 @@ final class InitCommand implements Runnable {
             Messages.print("wrote %s; describe your machines in it, then run: hotfleet check %s"
                     .formatted(file, ShellCommand.local().word(ShellCommand.file(file))));
         }
+    }
+
+    /// As the user wrote them, beginning with the name of the command.
+    private List<String> arguments() {
+        return Objects.requireNonNull(spec)
+                .root()
+                .commandLine()
+                .getParseResult()
+                .originalArgs();
     }
 
     private Pace pace() {

@@ -15,6 +15,7 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.ScheduleText;
+import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.SetupText;
@@ -32,12 +33,11 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -133,44 +133,33 @@ final class SetupOptions {
     private static final List<SetupText> DETAILS = List.of(
             SetupText.PILOTS_ARE, SetupText.SCHEDULE_KEPT, SetupText.OWN_RINGS_COST, SetupText.ROLE_RESTARTS_TOGETHER);
 
+    private static final String HAS_FLEET_FILE =
+            "--from takes tables and exports, but one of the files is a fleet file";
     private static final int DOUBTS_SHOWN_MAX = 5;
     private static final int DOUBTS_LOGGED_MAX = 20;
 
-    private final Set<String> printed = new HashSet<>();
+    private static final String CORRECTIONS =
+            "to correct the mapping, add --column MEANING=HEADING, --value 'HEADING: CELL=MEANING' or --header-row ROW; the meanings of columns include name, product, window, ring, environment, state, cluster, runsOn and ignore";
 
     /// Whether to print only the result, and what can do harm.
     private boolean folded;
 
-    void write(OutputFile output, String name, ColumnOption columns, Pace pace, DetailsOption details) {
+    /// @param arguments of the command, to repeat them with further options
+    void write(
+            OutputFile output,
+            String name,
+            ColumnOption columns,
+            Pace pace,
+            DetailsOption details,
+            List<String> arguments) {
         folded = details.foldsMessages();
-        SetupProposal proposal = propose(columns, pace, List.of());
-        if (leaveOutDoubtful && !proposal.doubts().isEmpty()) {
-            proposal = propose(
-                    columns,
-                    pace,
-                    proposal.doubts().stream()
-                            .map(row -> TableChoices.LEAVE_OUT + row.choice())
-                            .toList());
-        }
-        if (!proposal.doubts().isEmpty()) {
-            printDoubts(proposal, details.isRequested());
-            if (!proposal.withoutEdition().isEmpty()) {
-                Messages.print(SetupText.EDITION_2022_OPEN.of() + ": " + ChangeWords.names(proposal.withoutEdition()));
-            }
-            if (proposal.questions().stream()
-                    .anyMatch(question -> !question.proposed().isEmpty())) {
-                Messages.print(
-                        "answering the questions above may settle these rows; --accept-proposals gives the proposed answers");
-            }
-            throw Failure.badInput(
-                    "%d %s cannot be used; correct the table, or leave rows out with --leave-out machine=NAME or --leave-out-doubtful"
-                            .formatted(
-                                    proposal.doubts().size(), proposal.doubts().size() == 1 ? "row" : "rows"));
-        }
+        SetupProposal proposal = propose(columns, pace, acceptProposals);
+        int usualLimit = folded ? DOUBTS_SHOWN_MAX : DOUBTS_LOGGED_MAX;
+        int rowsMax = details.isRequested() ? Integer.MAX_VALUE : usualLimit;
         if (proposal.fleetFile() == null) {
-            throw Failure.badInput(Objects.toString(
-                    proposal.problem(), "--from takes tables and exports, but one of the files is a fleet file"));
+            throw refusal(hasProposals(proposal) ? propose(columns, pace, true) : proposal, rowsMax, arguments);
         }
+        OpenPoints open = new OpenPoints(proposal, true, rowsMax);
         String command = ShellCommand.local()
                 .line(Stream.of(
                                 Stream.of("hotfleet", "apply", "--dry-run"),
@@ -181,16 +170,17 @@ final class SetupOptions {
         FleetText heading = new FleetText();
         heading.comment(command);
         output.write(new ByteArrayInputStream((heading + proposal.fleetFile()).getBytes(StandardCharsets.UTF_8)));
+        printMapping(proposal, open);
         if (!proposal.groups().isEmpty()) {
             Messages.print(proposal.groups().stream()
                     .map(group -> "%s (%d)".formatted(group.name(), group.machines()))
                     .collect(Collectors.joining(", then ", "patch groups: ", "; --rings changes the order")));
         } else if (proposal.notes().stream().anyMatch(note -> note.is(SetupText.PILOTS_BY_WINDOW))) {
             Messages.print(
-                    "the windows decide which servers are the pilots; to choose them, add --test NAMES, or --column ring=HEADING for a column such as Environment");
+                    "the windows decide which servers are the pilots; to choose them, add --test NAMES, or --column environment=HEADING");
         } else if (test.isEmpty()) {
             Messages.print(
-                    "warning: no test server is named, so production servers may get an update first; add --test NAMES, or --column ring=HEADING for a column such as Environment");
+                    "warning: no test server is named, so production servers may get an update first; add --test NAMES, or --column environment=HEADING");
         }
         warnings(proposal).forEach(Messages::print);
         if (proposal.controllers().isEmpty()) {
@@ -229,38 +219,67 @@ final class SetupOptions {
                         .filter(option -> !folded || (pace == Pace.PROMPT && option.pace() == pace))
                         .toList(),
                 pace);
-        if (folded) {
-            Messages.print("--all --force adds details and paces");
-        }
-        if (!proposal.questions().isEmpty()) {
-            Messages.print(
-                    "warning: the questions above are open; run init again with --force, and with their options or --accept-proposals");
+        Messages.print(folded ? "--column and --value correct the mapping; --all --force adds details" : CORRECTIONS);
+        if (hasProposals(proposal)) {
+            Messages.print("warning: the questions above are open; to give the proposed answers, run: "
+                    + again(arguments, List.of(output.standardOutput() ? "" : "--force", "--accept-proposals")));
+        } else if (!proposal.questions().isEmpty()) {
+            Messages.print("warning: the questions above are open; run init again with --force and their options");
         }
         Messages.print(
                 "machines: %d; these files also suit rehearse --next, stress and plan".formatted(proposal.machines()));
         Messages.print((output.standardOutput() ? "" : "wrote " + name + "; ") + "next, run: " + command);
     }
 
-    /// Only the first rows are printed, so that the question which may settle them stays in view.
-    private void printDoubts(SetupProposal proposal, boolean all) {
-        int usualLimit = folded ? DOUBTS_SHOWN_MAX : DOUBTS_LOGGED_MAX;
-        int limit = all ? proposal.doubts().size() : usualLimit;
-        List<SetupProposal.Omission> unreadable =
-                proposal.doubts().stream().filter(row -> !row.lacksProduct()).toList();
-        int shown = Math.min(limit, unreadable.size());
-        unreadable.subList(0, shown).forEach(row -> Messages.print(String.valueOf(row.doubt())));
-        if (shown < unreadable.size()) {
-            Messages.print("and %d more, which --all lists".formatted(unreadable.size() - shown));
+    private static boolean hasProposals(SetupProposal proposal) {
+        return proposal.questions().stream()
+                .anyMatch(question -> !question.proposed().isEmpty());
+    }
+
+    private void printMapping(SetupProposal proposal, OpenPoints open) {
+        Messages.printTable(MappingLines.of(proposal.mapping(), folded));
+        proposal.mapping().guesses().forEach(guess -> Messages.print(MappingLines.oneLine("guess: " + guess(guess))));
+        open.lines().forEach(line -> Messages.print(MappingLines.oneLine(line)));
+    }
+
+    /// Reports at once everything that keeps the tables from becoming a fleet.
+    ///
+    /// @param proposal with the proposed answers, because they decide what else is missing
+    private Failure refusal(SetupProposal proposal, int rowsMax, List<String> arguments) {
+        OpenPoints open = new OpenPoints(proposal, window != null, rowsMax);
+        List<String> options = new ArrayList<>(open.options());
+        if (!acceptProposals && !proposal.mapping().guesses().isEmpty()) {
+            options.addFirst("--accept-proposals");
         }
-        List<String> withoutSystem = proposal.doubts().stream()
-                .filter(row -> row.lacksProduct() && !row.lacksEdition())
-                .map(SetupProposal.Omission::subject)
-                .toList();
-        if (!withoutSystem.isEmpty()) {
-            Messages.print(
-                    "no column shows the Windows version of %s; add a column OS with cells such as \"Windows Server 2025\", or pass an export of Active Directory or RVTools as well"
-                            .formatted(ChangeWords.names(withoutSystem, limit)));
+        if (proposal.mapping().tables().isEmpty()
+                && options.isEmpty()
+                && open.lines().isEmpty()) {
+            return Failure.badInput(Objects.toString(proposal.problem(), HAS_FLEET_FILE));
         }
+        printMapping(proposal, open);
+        int rows = proposal.doubts().size();
+        String cause;
+        if (rows > 0) {
+            cause = "%d %s cannot be used".formatted(rows, rows == 1 ? "row" : "rows");
+        } else if (proposal.namedFleet() != null) {
+            cause = HAS_FLEET_FILE;
+        } else {
+            cause = Objects.toString(proposal.problem(), "the points above need an answer");
+        }
+        Messages.print(CORRECTIONS);
+        if (options.isEmpty()) {
+            return Failure.badInput(cause);
+        }
+        Messages.print("no file was written: " + cause);
+        return Failure.badInput(
+                "next" + (open.legend().isEmpty() ? "," : open.legend()) + " run: " + again(arguments, options));
+    }
+
+    /// @param options already quoted
+    private static String again(List<String> arguments, List<String> options) {
+        Stream<String> added = options.stream().filter(option -> !option.isEmpty() && !arguments.contains(option));
+        return Stream.concat(Stream.of("hotfleet", ShellCommand.local().line(arguments)), added)
+                .collect(Collectors.joining(" "));
     }
 
     private Stream<String> warnings(SetupProposal proposal) {
@@ -273,23 +292,21 @@ final class SetupOptions {
                         .map(warning -> (warning.severity() == Severity.INFO ? "" : "warning: ") + warning.message());
     }
 
-    /// Prints a question before anything that may follow from it, and returns whether its proposed answer is given.
-    private boolean ask(ColumnQuestion question) {
-        boolean accepted = acceptProposals && !question.proposed().isEmpty();
-        if (printed.add(question.key() + question.yes())) {
-            String text = accepted && folded
-                    ? assumed(question)
-                    : question.withOptions().toString();
-            Messages.print((accepted ? "answered as proposed: " : "question: ") + text);
+    /// What was assumed, and how to say otherwise.
+    private String guess(ColumnQuestion question) {
+        if (!folded) {
+            return question.withOptions().toString();
         }
-        return accepted;
+        List<String> other = question.proposed().equals(question.yes()) ? question.no() : question.yes();
+        return assumed(question) + (other.isEmpty() ? "" : "; otherwise " + TableAnswers.options(other));
     }
 
     private static String assumed(ColumnQuestion question) {
-        String choices = String.join(", ", question.proposed());
+        String choices = TableAnswers.options(question.proposed());
         return switch (question.topic()) {
             case EDITION -> "Server 2022 is not Azure Edition on " + question.example();
-            case SUGGESTED_SYSTEM -> "the export shows the installed system of " + question.example();
+            case SUGGESTED_SYSTEM -> "the table shows the installed system of " + question.example();
+            case VALUES -> question.example();
             case WINDOW, OTHER_HOURS, ZONE -> choices + ", for example " + question.example();
             default -> choices;
         };
@@ -302,7 +319,22 @@ final class SetupOptions {
         return hotpatching == null ? null : HotpatchAnswer.valueOf(hotpatching.toUpperCase(Locale.ROOT));
     }
 
-    private SetupProposal propose(ColumnOption columns, Pace pace, List<String> more) {
+    /// Without a fleet file if the tables lack an answer.
+    private SetupProposal propose(ColumnOption columns, Pace pace, boolean accepts) {
+        SetupProposal proposal = propose(columns, pace, accepts, List.of());
+        if (!leaveOutDoubtful || proposal.doubts().isEmpty()) {
+            return proposal;
+        }
+        return propose(
+                columns,
+                pace,
+                accepts,
+                proposal.doubts().stream()
+                        .map(row -> TableChoices.LEAVE_OUT + row.choice())
+                        .toList());
+    }
+
+    private SetupProposal propose(ColumnOption columns, Pace pace, boolean accepts, List<String> more) {
         VendorData vendor = LocalVendorData.current();
         List<Source> sources = LocalFiles.sources(columns.files(files)).stream()
                 .map(file -> file.with(more))
@@ -319,10 +351,10 @@ final class SetupOptions {
                             answer(hotpatching),
                             pace,
                             new ServiceAnswers(witnesses, rolesApart))
-                    .propose(
+                    .proposeOrDescribe(
                             sources,
                             new FleetSetup.Context(vendor, Instant.now(), name -> Optional.empty()),
-                            this::ask);
+                            question -> accepts);
         } catch (InvalidInput e) {
             InvalidInput.Violation first = e.violations().getFirst();
             throw Failure.badInput(

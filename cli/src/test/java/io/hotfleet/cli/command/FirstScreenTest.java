@@ -72,11 +72,11 @@ class FirstScreenTest {
     }
 
     @Test
-    void initOfAnUntidyWorkbookPrintsAtMost250WordsBesideTheQuotedRemarks() {
+    void initOfAnUntidyWorkbookPrintsAtMost250WordsBesideItsTablesAndTheQuotedRemarks() {
         List<String> lines = initOnTerminal("--pace=careful");
 
         assertThat(lines.stream()
-                        .filter(line -> !line.contains("These remarks"))
+                        .filter(line -> !line.startsWith(" ") && !line.contains("These remarks"))
                         .flatMap(line -> Stream.of(line.split(" ", -1))))
                 .hasSizeLessThanOrEqualTo(250);
         assertThat(String.join("\n", lines))

@@ -52,7 +52,7 @@ class InitTest {
         Path table = Files.writeString(folder.resolve("servers.csv"), "Name,OS\na1,Windows\na2,Windows\n");
 
         assertThat(run("init", "-", "--zone=UTC", "--from", table.toString()).err())
-                .filteredOn(line -> line.contains("a1"))
+                .filteredOn(line -> line.contains("Windows version"))
                 .singleElement()
                 .asString()
                 .contains("a1, a2", "add a column OS");
@@ -76,11 +76,13 @@ class InitTest {
 
         assertThat(refused.exitCode()).isEqualTo(2);
         assertThat(refused.err())
+                .filteredOn(line -> line.contains("rows cannot be used"))
                 .singleElement()
                 .asString()
                 .containsPattern("5,?200 rows cannot be used")
                 .contains("correct or delete")
                 .doesNotContain("--leave-out-doubtful");
+        assertThat(refused.err().getLast()).endsWith("--value 'OS: Appliance=leave-out'");
     }
 
     private String withUnusableRows(int count) throws IOException {

@@ -81,7 +81,7 @@ public record DeclaredFleet(
     /// and would hide it from the quorum of its cluster.
     private static void requireProducts(Fleet files) {
         List<String> open = files.machines().stream()
-                .filter(machine -> machine.facts().isProductOpen())
+                .filter(machine -> machine.facts().lacksProduct())
                 .map(Machine::name)
                 .toList();
         if (!open.isEmpty()) {

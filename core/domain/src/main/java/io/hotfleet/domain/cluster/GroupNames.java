@@ -9,6 +9,9 @@ import org.jspecify.annotations.NullMarked;
 /// like machines, so a character of another script is written as its code, such as `_x4f1a`.
 @NullMarked
 public final class GroupNames {
+    /// The owner of the groups that keep the servers of a doubtful cluster apart. They are no known service.
+    public static final String DOUBTFUL_CLUSTER = "doubtful-cluster";
+
     private static final int CHARS_MAX = 255;
     private static final int HEX = 16;
     private static final Pattern CODE = Pattern.compile("_x([0-9a-f]{4})");
@@ -24,6 +27,10 @@ public final class GroupNames {
         // Codes make a name much longer, so two names could differ only in what is cut off.
         String ending = CODE.matcher(name).find() ? "-" + Integer.toHexString(name.hashCode()) : "";
         return name.substring(0, CHARS_MAX - ending.length()) + ending;
+    }
+
+    public static boolean isOfDoubtfulCluster(String name) {
+        return name.startsWith(DOUBTFUL_CLUSTER + ".");
     }
 
     /// With the characters in place of their codes.

@@ -24,6 +24,10 @@ public final class Facts {
     /// See [#kb].
     public static final String UNKNOWN_KB = UNKNOWN;
 
+    /// The [#candidates] of a server that the user keeps although only "2016 or later" is known of it.
+    public static final List<String> GUESSED_SERVER = List.of(
+            Product.SERVER_2016.id(), Product.SERVER_2019.id(), Product.SERVER_2022.id(), Product.SERVER_2025.id());
+
     @JsonIgnore
     private final String[] byOrdinal;
 
@@ -133,6 +137,11 @@ public final class Facts {
 
     public boolean isProductOpen() {
         return !candidates.isEmpty();
+    }
+
+    /// Whether the product is open, and the user has accepted no guess either. A real fleet refuses such a machine.
+    public boolean lacksProduct() {
+        return isProductOpen() && !candidates.equals(GUESSED_SERVER);
     }
 
     public Facts withCandidates(List<String> products) {

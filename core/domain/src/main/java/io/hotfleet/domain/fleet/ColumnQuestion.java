@@ -1,13 +1,11 @@
 package io.hotfleet.domain.fleet;
 
-import io.hotfleet.domain.ShellCommand;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.Message;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -48,7 +46,10 @@ public record ColumnQuestion(
         HOST,
         SITE,
         RACK,
-        NAME
+        NAME,
+        ENVIRONMENT,
+        DOUBTFUL_CLUSTER,
+        VALUES
     }
 
     @Schema(name = "ProposedAnswer")
@@ -76,7 +77,7 @@ public record ColumnQuestion(
                 switch (topic) {
                     case WINDOW -> yes.isEmpty() ? ColumnText.ASK_UNREADABLE_WINDOW : ColumnText.ASK_WINDOW;
                     case ORDER -> ColumnText.ASK_ORDER;
-                    case STATE -> readsStates() ? ColumnText.ASK_STATE : ColumnText.ASK_EXEMPT;
+                    case STATE -> aboutStates();
                     case CLUSTER -> ColumnText.ASK_CLUSTER;
                     case PARTNERS -> ColumnText.ASK_PARTNERS;
                     case HYPERVISOR -> ColumnText.ASK_HYPERVISOR;
@@ -94,6 +95,9 @@ public record ColumnQuestion(
                     case PATCH_GROUPS -> ColumnText.ASK_PATCH_GROUPS;
                     case ROLES -> ColumnText.ASK_ROLES;
                     case CORES -> ColumnText.ASK_CORES;
+                    case ENVIRONMENT -> ColumnText.ASK_ENVIRONMENT;
+                    case DOUBTFUL_CLUSTER -> ColumnText.ASK_DOUBTFUL_CLUSTER;
+                    case VALUES -> ColumnText.ASK_VALUES;
                 };
         return text.of(
                 Message.joined(
@@ -112,12 +116,21 @@ public record ColumnQuestion(
                 };
         Message both = answers.of(
                 words(),
-                yes.isEmpty() ? ColumnText.WRITE_THE_WINDOW.of() : options(yes),
-                no.isEmpty() ? ColumnText.STATE_THE_SYSTEM.of() : options(no));
+                yes.isEmpty() ? ColumnText.WRITE_THE_WINDOW.of() : TableAnswers.options(yes),
+                no.isEmpty() ? ColumnText.STATE_THE_SYSTEM.of() : TableAnswers.options(no));
         return readsStates()
                 ? ColumnText.KEEPING_A_STATE.of(
-                        both, option(TableChoices.KEEP + TableChoices.CELL + headings.getFirst() + ": STATE"))
+                        both, TableAnswers.option(TableAnswers.value(headings.getFirst(), "STATE", TableAnswers.KEEP)))
                 : both;
+    }
+
+    private ColumnText aboutStates() {
+        if (readsStates()) {
+            return ColumnText.ASK_STATE;
+        }
+        return yes.stream().anyMatch(choice -> choice.startsWith(TableChoices.KEEP))
+                ? ColumnText.ASK_IN_SERVICE
+                : ColumnText.ASK_EXEMPT;
     }
 
     private boolean readsStates() {
@@ -147,7 +160,7 @@ public record ColumnQuestion(
     /// An answer that maps a column must not turn a tool's export into a plain table.
     public ColumnQuestion forExport() {
         Stream<String> keeping = yes.stream()
-                .filter(choice -> !choice.startsWith(TableChoices.KEEP) && !choice.startsWith(TableChoices.LEAVE_OUT))
+                .filter(TableAnswers::isAboutColumn)
                 .filter(choice -> ColumnUse.in(choice).isEmpty() && !choice.endsWith("="))
                 .map(TableChoices::keepingExport);
         List<String> choices = Stream.concat(yes.stream(), keeping).distinct().toList();
@@ -160,19 +173,5 @@ public record ColumnQuestion(
                 && headings.stream().allMatch(Objects::nonNull)
                 && TableChoices.allMatch(yes, TableChoices.MAPPING)
                 && TableChoices.allMatch(no, TableChoices.MAPPING);
-    }
-
-    private static String options(List<String> choices) {
-        return choices.stream().map(ColumnQuestion::option).collect(Collectors.joining(" "));
-    }
-
-    private static String option(String choice) {
-        int equals = choice.indexOf('=');
-        String value = choice.substring(equals + 1);
-        return switch (choice.substring(0, equals + 1)) {
-            case TableChoices.KEEP -> "--keep " + ShellCommand.local().word(value);
-            case TableChoices.LEAVE_OUT -> "--leave-out " + ShellCommand.local().word(value);
-            default -> "--column " + ShellCommand.local().assignment(choice.substring(0, equals), value);
-        };
     }
 }

@@ -31,7 +31,14 @@ public enum ColumnUse {
     INSTANCE("instance"),
     /// The column is read as before, without a question.
     CONFIRM("confirm"),
-    IGNORE("ignore");
+    IGNORE("ignore"),
+    /// Tells test servers from production. Without patch groups, the set-up makes the rings from it.
+    ENVIRONMENT("environment"),
+    APPLICATION("application"),
+    /// Servers that share one load, of which several can restart at a time.
+    POOL("pool"),
+    /// The Active Directory domain.
+    DOMAIN("domain");
 
     private final String label;
 
@@ -49,9 +56,17 @@ public enum ColumnUse {
     public static boolean canCombine(String one, String other) {
         List<ColumnUse> uses =
                 Stream.of(one, other).flatMap(mapping -> in(mapping).stream()).toList();
+        if (uses.stream().filter(ColumnUse::onlyDescribes).count() == 1) {
+            return !uses.contains(IGNORE);
+        }
         return uses.size() == 1
                 && EnumSet.of(CLUSTER_NOTES, PARTNER_NOTES, INSTANCE, CONFIRM, SITE)
                         .containsAll(uses);
+    }
+
+    /// Whether the column is still reviewed like an unread one, so that this meaning hides no question about it.
+    public boolean onlyDescribes() {
+        return this == ENVIRONMENT || this == APPLICATION || this == POOL || this == DOMAIN;
     }
 
     public String label() {

@@ -1,7 +1,10 @@
 package io.hotfleet.domain.fleet;
 
 import io.hotfleet.domain.Names;
+import io.hotfleet.domain.ShellCommand;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,6 +26,12 @@ public final class TableAnswers {
     public static final String TEST = "test";
 
     public static final String PRODUCTION = "production";
+
+    /// The meaning of a doubtful cluster: its servers restart one at a time, but form no failover cluster.
+    public static final String KEEP_APART = "keep-apart";
+
+    public static final Pattern VALUE_FORM = Pattern.compile("\\P{Cc}{1,200}:\\P{Cc}{0,200}=[^=\\p{Cc}]{1,200}");
+    public static final String VALUE_ACCEPTED = "HEADING: CELL=MEANING, such as \"Status: Warning=keep\"";
 
     private static final int CELL_CHARS_MAX = 200;
 
@@ -47,6 +56,49 @@ public final class TableAnswers {
         return shown.substring(0, Math.min(shown.length(), CELL_CHARS_MAX));
     }
 
+    /// `HEADING: CELL`, of an entry that has the [#VALUE_FORM].
+    public static String cellOf(String entry) {
+        return entry.substring(0, entry.lastIndexOf('=')).strip();
+    }
+
+    public static String meaningOf(String entry) {
+        return entry.substring(entry.lastIndexOf('=') + 1).strip();
+    }
+
+    /// The spelling in which a fleet stores the answer: values that are kept or left out are entries of its lists
+    /// `keep` and `leaveOut`.
+    public static String stored(String answer) {
+        if (!answer.startsWith(VALUE) || answer.lastIndexOf('=') < VALUE.length()) {
+            return answer;
+        }
+        String cell = TableChoices.CELL + cellOf(answer.substring(VALUE.length()));
+        return switch (meaningOf(answer)) {
+            case KEEP -> TableChoices.KEEP + cell;
+            case LEAVE_OUT -> TableChoices.LEAVE_OUT + cell;
+            default -> answer;
+        };
+    }
+
+    /// The answer as an option of the command.
+    public static String option(String answer) {
+        ShellCommand shell = ShellCommand.local();
+        String subject = subject(answer);
+        boolean ofCell = subject.startsWith(TableChoices.CELL);
+        return switch (kind(answer)) {
+            case VALUE -> "--value " + shell.word(subject);
+            case HEADER -> "--header-row " + subject;
+            case TableChoices.KEEP ->
+                ofCell ? option(VALUE + subject(subject) + "=" + KEEP) : "--keep " + shell.word(subject);
+            case TableChoices.LEAVE_OUT ->
+                ofCell ? option(VALUE + subject(subject) + "=" + LEAVE_OUT) : "--leave-out " + shell.word(subject);
+            default -> "--column " + shell.assignment(answer.substring(0, answer.indexOf('=')), subject);
+        };
+    }
+
+    public static String options(List<String> answers) {
+        return answers.stream().map(TableAnswers::option).collect(Collectors.joining(" "));
+    }
+
     /// The earlier answers without those that the new one contradicts, and then the new one.
     public static List<String> with(List<String> earlier, String answer) {
         return Stream.concat(earlier.stream().filter(one -> !replaces(answer, one)), Stream.of(answer))
@@ -65,8 +117,9 @@ public final class TableAnswers {
         return sameMeaning || sameHeading;
     }
 
-    private static boolean isAboutColumn(String answer) {
-        return Stream.of(HEADER, TableChoices.KEEP, TableChoices.LEAVE_OUT, "choices=")
+    /// Whether it gives a column a meaning, or switches one off.
+    public static boolean isAboutColumn(String answer) {
+        return Stream.of(HEADER, VALUE, TableChoices.KEEP, TableChoices.LEAVE_OUT, "choices=")
                 .noneMatch(answer::startsWith);
     }
 

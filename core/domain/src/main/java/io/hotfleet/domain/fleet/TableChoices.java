@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param columns mappings such as `ring=Patch group`
 /// @param leaveOut `group=NAME`, `sheet=NAME`, `cell=TEXT`, `machine=NAME`, or [#AUTO]
 /// @param keep what [#AUTO] must not leave out, or an entry that [#isReading]
+/// @param values what cells mean, such as `OS: W2K19=Windows Server 2019`
 /// @param rings the first entry that matches a row decides its ring
 /// @param found absent if there is nothing to remember
 @NullMarked
@@ -25,6 +26,7 @@ public record TableChoices(
         List<String> columns,
         List<String> leaveOut,
         List<String> keep,
+        List<String> values,
         List<OtherRing> rings,
         @Nullable TableFindings found) {
     public static final int ENTRIES_MAX = 5_000;
@@ -79,12 +81,13 @@ public record TableChoices(
         columns = Objects.requireNonNullElse(columns, List.of());
         leaveOut = Objects.requireNonNullElse(leaveOut, List.of());
         keep = Objects.requireNonNullElse(keep, List.of());
+        values = Objects.requireNonNullElse(values, List.of());
         rings = Objects.requireNonNullElse(rings, List.of());
         found = TableFindings.NONE.equals(found) ? null : found;
     }
 
     public TableChoices(List<String> columns, List<String> leaveOut, List<String> keep, List<OtherRing> rings) {
-        this(columns, leaveOut, keep, rings, null);
+        this(columns, leaveOut, keep, List.of(), rings, null);
     }
 
     /// Whether an entry of `keep` says how to read a table, and names no rows.
@@ -104,20 +107,23 @@ public record TableChoices(
     }
 
     public TableChoices with(TableFindings findings) {
-        return new TableChoices(columns, leaveOut, keep, rings, findings);
+        return new TableChoices(columns, leaveOut, keep, values, rings, findings);
     }
 
     public TableChoices with(List<OtherRing> others) {
-        return new TableChoices(columns, leaveOut, keep, others, found);
+        return new TableChoices(columns, leaveOut, keep, values, others, found);
     }
 
     /// What is wrong with the choices of a request.
     public Optional<String> fault() {
-        if (Stream.of(columns, leaveOut, keep, rings).anyMatch(entries -> entries.size() > ENTRIES_MAX)) {
+        if (Stream.of(columns, leaveOut, keep, values, rings).anyMatch(entries -> entries.size() > ENTRIES_MAX)) {
             return Optional.of("must have at most " + ENTRIES_MAX + " entries in each list");
         }
         if (!allMatch(columns, MAPPING) || !allMatch(leaveOut, ENTRY) || !allMatch(keep, ENTRY)) {
             return Optional.of("must list columns as COLUMN=HEADING, and leaveOut and keep as " + ENTRY_ACCEPTED);
+        }
+        if (!allMatch(values, TableAnswers.VALUE_FORM)) {
+            return Optional.of("must list values as " + TableAnswers.VALUE_ACCEPTED);
         }
         if (found != null && !found.hasAllFields()) {
             return Optional.of("must repeat found as it was returned, or omit it");
@@ -139,7 +145,7 @@ public record TableChoices(
         List<String> kept = keep.stream()
                 .filter(entry -> entry.startsWith(GROUP) || entry.startsWith(SHEET) || entry.startsWith(CELL))
                 .toList();
-        return List.of(Set.copyOf(columns), Set.copyOf(leaveOut), Set.copyOf(kept));
+        return List.of(Set.copyOf(columns), Set.copyOf(leaveOut), Set.copyOf(kept), Set.copyOf(values));
     }
 
     private static boolean isValid(@Nullable OtherRing other) {
@@ -169,6 +175,7 @@ public record TableChoices(
                         columns.stream(),
                         leaveOut.stream().map(entry -> "leaveOut " + entry),
                         keep.stream().map(entry -> "keep " + entry),
+                        values.stream().map(entry -> "value " + entry),
                         rings.stream()
                                 .map(other -> (Objects.toString(other.group(), "") + " "
                                                         + Objects.toString(other.window(), ""))

@@ -50,6 +50,19 @@ public enum ColumnText implements MessageCode {
     ASK_PATCH_GROUPS(
             "Does the column {0} name the patch groups, which get an update one after another? It has {1}.",
             "Nennt die Spalte {0} die Patchgruppen, die ein Update nacheinander erhalten? Sie enthält {1}."),
+    ASK_ENVIRONMENT(
+            "Does the column {0} tell test servers from production, so that they get an update first? It has {1}.",
+            "Unterscheidet die Spalte {0} Testserver von der Produktion, sodass sie ein Update zuerst erhalten? Sie enthält {1}."),
+    ASK_DOUBTFUL_CLUSTER(
+            "Should the servers of these clusters under {0} only restart one at a time, without counting as a failover cluster? They may as well be guests of one hypervisor cluster: {1}.",
+            "Sollen die Server dieser Cluster unter {0} nur nacheinander neu starten, ohne als Failovercluster zu gelten? Sie können ebenso Gäste eines Hypervisor-Clusters sein: {1}."),
+    ASK_VALUES("Do the cells under {0} mean this: {1}?", "Bedeuten die Zellen unter {0} Folgendes: {1}?"),
+    ASK_IN_SERVICE(
+            "Are the servers with these states under {0} in service, so that they get updates? It has {1}.",
+            "Sind die Server mit diesen Zuständen unter {0} in Betrieb, sodass sie Updates erhalten? Sie enthält {1}."),
+    ROW_NOT_A_SERVER(
+            "The row describes no machine in use with a supported version of Windows",
+            "Die Zeile beschreibt keinen genutzten Computer mit einer unterstützten Windows-Version"),
     ASK_ROLES(
             "Does the column {0} name the roles of the servers? It has {1}.",
             "Nennt die Spalte {0} die Rollen der Server? Sie enthält {1}."),
@@ -112,8 +125,8 @@ public enum ColumnText implements MessageCode {
     PROPOSING_NO("{0} Yes: {1} No (proposed): {2}", "{0} Ja: {1} Nein (vorgeschlagen): {2}"),
     PROPOSING_NEITHER("{0} Yes: {1} No: {2}", "{0} Ja: {1} Nein: {2}"),
     WRITE_THE_WINDOW(
-            "write whole windows, such as \"3rd Saturday 22:00-02:00\", in one column of a CSV file or workbook, and pass --column window=HEADING.",
-            "Schreiben Sie ganze Wartungsfenster wie „3. Samstag 22:00-02:00“ in eine Spalte einer CSV-Datei oder Arbeitsmappe, und geben Sie --column window=ÜBERSCHRIFT an."),
+            "pass --column window=HEADING, and for each cell --value 'HEADING: CELL=3rd saturday 22:00-02:00'; or write such windows into one column of a CSV file or workbook.",
+            "Geben Sie --column window=ÜBERSCHRIFT an und für jede Zelle --value 'ÜBERSCHRIFT: ZELLE=3. Samstag 22:00-02:00', oder schreiben Sie solche Wartungsfenster in eine Spalte einer CSV-Datei oder Arbeitsmappe."),
     SYSTEM_FOUND_BY_CELLS("operating system read from \"{0}\"", "Betriebssystem aus „{0}“ gelesen");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.

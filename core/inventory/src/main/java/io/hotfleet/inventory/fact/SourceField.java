@@ -301,6 +301,11 @@ public enum SourceField {
             "OS_according_to_the_configuration_file",
             SUGGESTS,
             "whether the guest is Windows; the version is only reported"),
+    RVTOOLS_OPEN_ENDED(
+            RVTOOLS,
+            "OS_according_to_the_VMware_Tools",
+            SUGGESTS,
+            "Server 2016 for '2016 or later', once that guess is accepted; any other source replaces it"),
     RVTOOLS_HOSTS(RVTOOLS, "Cluster CPUs", SAYS_NOTHING, "about failover clusters or physical cores"),
     MANAGER_VERSION(
             CONFIGURATION_MANAGER,

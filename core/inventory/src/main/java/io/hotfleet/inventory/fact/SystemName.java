@@ -36,6 +36,13 @@ public sealed interface SystemName {
         return Parser.parse(certainPart(text));
     }
 
+    /// VMware's name for every version from Server 2016 on, if vSphere knows no newer one.
+    static boolean isServer2016OrLater(String text) {
+        return of(text) instanceof Vague
+                && Headings.key(text).contains("server2016")
+                && certainPart(text).equals(text);
+    }
+
     /// Format-Table cuts long values, and "Datacenter ..." may continue with "Azure Edition", and
     /// "Enterprise ..." with "LTSC". A scanner that cannot decide writes "Windows Server 2019/2022".
     static String certainPart(String text) {

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.fleetfile;
 
 import io.hotfleet.domain.Names;
+import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.Window;
@@ -19,12 +20,13 @@ final class TablesSection {
     private TablesSection() {}
 
     static TableChoices read(Value value, InventoryFile inventory) {
-        Map<String, Value> fields = value.mapping(List.of("columns", "leaveOut", "keep", "rings", "groups"))
+        Map<String, Value> fields = value.mapping(List.of("columns", "leaveOut", "keep", "values", "rings", "groups"))
                 .fields();
         return new TableChoices(
                 texts(fields, "columns", TableChoices.MAPPING, "COLUMN=HEADING, such as \"ring=Patch group\""),
                 texts(fields, "leaveOut", TableChoices.ENTRY, TableChoices.ENTRY_ACCEPTED),
                 texts(fields, "keep", TableChoices.ENTRY, TableChoices.ENTRY_ACCEPTED),
+                texts(fields, "values", TableAnswers.VALUE_FORM, TableAnswers.VALUE_ACCEPTED),
                 items(fields, "rings").map(item -> ring(item, inventory)).toList(),
                 new TableFindings(groups(fields), List.of(), List.of()));
     }

@@ -66,6 +66,11 @@ public final class ColumnFindings {
         }
     }
 
+    public void doubtfulCluster(String cluster, String machine) {
+        groups.computeIfAbsent(GroupNames.of(GroupNames.DOUBTFUL_CLUSTER, cluster), unused -> new TreeSet<>())
+                .add(machine);
+    }
+
     public void controllers(List<String> machines) {
         controllers.addAll(machines);
     }

@@ -132,6 +132,9 @@ final class FactMerge {
 
     /// Of two hints that agree, the one that comes first in the table, so that the order of files does not matter.
     private static Object agreed(Object one, Object other) {
+        if (one.equals(Hint.SERVER_2016_OR_LATER) || other.equals(Hint.SERVER_2016_OR_LATER)) {
+            return one.equals(Hint.SERVER_2016_OR_LATER) ? other : one;
+        }
         if (one instanceof Hint first
                 && other instanceof Hint second
                 && first.value().equals(second.value())) {
@@ -228,6 +231,9 @@ final class FactMerge {
         ProductEvidence evidence = described
                 ? ProductEvidence.settled(Passing.product(known))
                 : ProductEvidence.of(known, inFleetFile, catalogue);
+        if (Hint.SERVER_2016_OR_LATER.equals(told.evidence(Fact.PRODUCT))) {
+            evidence = evidence.ofServer(known);
+        }
         String product = evidence.product();
         if (plain2022 && product.equals(WindowsBuild.SERVER_2022)) {
             evidence = ProductEvidence.settled(product);
@@ -291,6 +297,9 @@ final class FactMerge {
                 && told.get(Fact.BUILD) instanceof String build
                 && !WindowsBuild.fits((String) hint.value(), WindowsBuild.number(build))) {
             outranked.put(Fact.PRODUCT, hint.value());
+        }
+        if (Hint.SERVER_2016_OR_LATER.equals(told.evidence(Fact.PRODUCT))) {
+            outranked.put(Fact.PRODUCT, Hint.SERVER_2016_OR_LATER.value());
         }
         if (mayBe(told, defaults.get(Fact.PRODUCT))) {
             outranked.put(Fact.PRODUCT, defaults.get(Fact.PRODUCT));

@@ -4,6 +4,7 @@ import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Installed;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.fact.Passing;
@@ -71,6 +72,17 @@ record ProductEvidence(String product, List<String> candidates) {
         }
         boolean byDefault = inFleetFile && facts.get(Fact.PRODUCT) == null && left.contains(usual);
         return byDefault ? settled(usual) : new ProductEvidence(left.getFirst(), left);
+    }
+
+    /// The same for a machine that is known to run Server 2016 or later. Unless its build or its updates say which,
+    /// the product is a guess.
+    ProductEvidence ofServer(FactSheet facts) {
+        if (candidates.isEmpty() || candidates.equals(SERVERS_2022)) {
+            return this;
+        }
+        return Passing.known(facts, Fact.BUILD).isEmpty()
+                ? new ProductEvidence(Facts.GUESSED_SERVER.getFirst(), Facts.GUESSED_SERVER)
+                : settled(product);
     }
 
     /// Server 2016 and 2019 are candidates only if the build points to them, or, without a build, the updates do.

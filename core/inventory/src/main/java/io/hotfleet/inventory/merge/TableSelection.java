@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import static io.hotfleet.domain.fleet.TableAnswers.VALUE;
 import static io.hotfleet.domain.fleet.TableChoices.KEEP;
 import static io.hotfleet.domain.fleet.TableChoices.LEAVE_OUT;
 import static io.hotfleet.domain.fleet.TableChoices.ONLY;
@@ -13,6 +14,7 @@ import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,7 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which sheets, patch groups and machines of the tables one reading leaves out.
+/// Decides which sheets, patch groups and machines of the tables one reading leaves out, and what its values mean.
 ///
 /// The choices of a command or request are added to those that the fleet file states, or else to those that the live
 /// fleet remembers. They arrive in one list with the mappings of columns, as `leaveOut=group=Manual` and
@@ -52,14 +55,19 @@ public final class TableSelection {
     private final List<String> rings;
     private final List<String> leaveOut;
     private final List<String> keep;
+
+    /// The answers about other meanings than keeping and leaving out, by the [Names#key] of their cell.
+    private final Map<String, String> values = new TreeMap<>();
+
     private final Map<String, List<String>> machinesByStem;
     private final Map<String, Optional<Diagnostic>> groups = new HashMap<>();
     private final Set<String> used = new HashSet<>();
 
     /// @param stated by the fleet files; null without one
     /// @throws InvalidInput if a given choice is malformed
-    public TableSelection(List<String> given, @Nullable DeclaredPolicy stated, Policy live) {
-        this.given = given;
+    public TableSelection(List<String> choices, @Nullable DeclaredPolicy stated, Policy live) {
+        this.given = choices.stream().map(TableAnswers::stored).toList();
+        requireValid(given);
         this.ofLiveFleet = !live.equals(Policy.DEFAULT);
         this.policy = stated == null ? live : stated.appliedTo(live, DeclaredPolicy.NONE);
         this.rings = policy.rings().stream()
@@ -69,7 +77,18 @@ public final class TableSelection {
         this.remembered = given.contains(ONLY)
                 ? TableChoices.NONE
                 : Objects.requireNonNullElse(policy.tables(), stated == null ? implied(live) : TableChoices.NONE);
-        this.leaveOut = merged(remembered.leaveOut(), entries(given, KEEP), entries(given, LEAVE_OUT));
+        List<String> explained = entries(given, VALUE).stream()
+                .map(entry -> TableChoices.CELL + TableAnswers.cellOf(entry))
+                .toList();
+        this.leaveOut = merged(
+                remembered.leaveOut(),
+                Stream.concat(entries(given, KEEP).stream(), explained.stream()).toList(),
+                entries(given, LEAVE_OUT));
+        remembered.values().forEach(this::explain);
+        Stream.of(KEEP, LEAVE_OUT)
+                .flatMap(kind -> entries(given, kind + TableChoices.CELL).stream())
+                .forEach(cell -> values.remove(Names.key(cell)));
+        entries(given, VALUE).forEach(this::explain);
         this.keep = merged(
                 remembered.keep(),
                 entries(given, LEAVE_OUT),
@@ -77,6 +96,10 @@ public final class TableSelection {
                         .toList());
         this.machinesByStem =
                 entries(leaveOut, TableChoices.MACHINE).stream().collect(Collectors.groupingBy(HostName::stem));
+    }
+
+    private void explain(String entry) {
+        values.put(Names.key(TableAnswers.cellOf(entry)), entry);
     }
 
     /// A column has one mapping, so an answer about an export can replace the one that made an earlier export a plain
@@ -116,27 +139,40 @@ public final class TableSelection {
     ///
     /// @throws InvalidInput if one of the other choices is malformed
     public static List<String> mappings(List<String> choices) {
-        List<String> entries = Stream.concat(entries(choices, LEAVE_OUT).stream(), entries(choices, KEEP).stream())
-                .toList();
-        if (entries.size() > TableChoices.ENTRIES_MAX) {
-            throw new InvalidInput(
-                    "/columns", "leaves out or keeps more than " + TableChoices.ENTRIES_MAX + " entries");
-        }
-        for (String entry : entries) {
-            if (!TableChoices.ENTRY.matcher(entry).matches()) {
-                throw new InvalidInput("/columns", "\"%s\" is not %s".formatted(entry, TableChoices.ENTRY_ACCEPTED));
-            }
-        }
+        requireValid(choices.stream().map(TableAnswers::stored).toList());
         return choices.stream()
                 .filter(choice -> Stream.of(
                                 LEAVE_OUT,
                                 KEEP,
+                                VALUE,
                                 OPTIONAL,
                                 ONLY,
                                 HotpatchAnswer.YES.choice(),
                                 HotpatchAnswer.NO.choice())
                         .noneMatch(choice::startsWith))
                 .toList();
+    }
+
+    private static void requireValid(List<String> choices) {
+        List<String> entries = Stream.concat(entries(choices, LEAVE_OUT).stream(), entries(choices, KEEP).stream())
+                .toList();
+        if (entries.size() > TableChoices.ENTRIES_MAX) {
+            throw new InvalidInput(
+                    "/columns", "leaves out or keeps more than " + TableChoices.ENTRIES_MAX + " entries");
+        }
+        if (entries(choices, VALUE).size() > TableChoices.ENTRIES_MAX) {
+            throw new InvalidInput("/columns", "explains more than " + TableChoices.ENTRIES_MAX + " values");
+        }
+        requireForm(entries, TableChoices.ENTRY, TableChoices.ENTRY_ACCEPTED);
+        requireForm(entries(choices, VALUE), TableAnswers.VALUE_FORM, TableAnswers.VALUE_ACCEPTED);
+    }
+
+    private static void requireForm(List<String> entries, Pattern form, String accepted) {
+        for (String entry : entries) {
+            if (!form.matcher(entry).matches()) {
+                throw new InvalidInput("/columns", "\"%s\" is not %s".formatted(entry, accepted));
+            }
+        }
     }
 
     /// That of the fleet files, or else the live one.
@@ -165,7 +201,9 @@ public final class TableSelection {
                 keep.stream()
                         .filter(entry -> !entry.startsWith(TableChoices.MACHINE) && !entry.equals(TableChoices.AUTO))
                         .toList(),
-                remembered.rings());
+                List.copyOf(values.values()),
+                remembered.rings(),
+                null);
     }
 
     /// A group that has a ring is left out only on request.
@@ -184,7 +222,9 @@ public final class TableSelection {
     public boolean seemsExempt(String cell) {
         return new PatchGroup(cell, 0).seemsExempt()
                 && RingCells.rings(rings, cell).isEmpty()
-                && RingCells.rings(entries(keep, TableChoices.GROUP), cell).isEmpty();
+                && RingCells.rings(entries(keep, TableChoices.GROUP), cell).isEmpty()
+                && entries(keep, TableChoices.CELL).stream()
+                        .noneMatch(kept -> Names.key(kept).endsWith(Names.key(":" + cell)));
     }
 
     /// @param cell says that its machine gets no updates
@@ -209,6 +249,20 @@ public final class TableSelection {
                 .anyMatch(entry -> Names.key(entry).startsWith(Names.key(heading + ":")));
     }
 
+    public boolean explainsCellsUnder(String heading) {
+        return !values.isEmpty()
+                && values.keySet().stream().anyMatch(cell -> cell.startsWith(Names.key(heading + ":")));
+    }
+
+    /// What the user says that a cell means, unless that is to keep its rows or leave them out.
+    ///
+    /// @param cell as [TableAnswers#cell] writes it
+    public Optional<String> meaning(String cell) {
+        Optional<String> entry = Optional.ofNullable(values.get(Names.key(cell)));
+        entry.ifPresent(found -> used.add(VALUE + found));
+        return entry.map(TableAnswers::meaningOf);
+    }
+
     /// Whether the tables are for a fleet that exists.
     public boolean isOfLiveFleet() {
         return ofLiveFleet;
@@ -229,6 +283,11 @@ public final class TableSelection {
     /// @param kind such as [TableChoices#EXPORT]
     public List<String> kept(String kind) {
         return entries(keep, kind);
+    }
+
+    /// Whether an answer names this entry, such as `cell=Status: Planned`.
+    public boolean leavesOutCell(String entry) {
+        return leaveOut.stream().anyMatch(chosen -> chosen.startsWith(TableChoices.CELL) && Names.same(chosen, entry));
     }
 
     public boolean keeps(String entry) {
@@ -265,6 +324,11 @@ public final class TableSelection {
         for (String entry : given.contains(OPTIONAL) ? List.<String>of() : entries(given, LEAVE_OUT)) {
             if (!entry.equals(TableChoices.AUTO) && !used.contains(entry)) {
                 throw new FleetInvalid("--leave-out \"%s\" matches nothing in the tables".formatted(entry));
+            }
+        }
+        for (String entry : given.contains(OPTIONAL) ? List.<String>of() : entries(given, VALUE)) {
+            if (values.containsValue(entry) && !used.contains(VALUE + entry)) {
+                throw new FleetInvalid("--value \"%s\" matches no cell in the tables".formatted(entry));
             }
         }
     }

@@ -69,15 +69,49 @@ record Header(Line line, Layout layout, Kind kind) {
                     && i > 0
                     && lines.get(i - 1).filledCells() >= line.filledCells()
                     && lines.get(i - 1).cells().size() == line.cells().size();
-            if (header != null && !memberOfList && !value && (best == null || header.replaces(best))) {
+            if (header != null
+                    && !memberOfList
+                    && !value
+                    && !HeaderRow.isData(lines, i)
+                    && (best == null || header.replaces(best))) {
                 best = header;
             }
             namesSeen |= looksLikeData(line);
         }
-        if (best != null && best.kind instanceof OfTool(ToolExport tool)) {
-            best.layout.readAs(tool);
+        return Optional.ofNullable(best)
+                .filter(found -> !found.isTitleOf(lines))
+                .map(Header::prepared);
+    }
+
+    /// The header in a row that is known to be one; empty if its headings give no names.
+    static Optional<Header> in(Line line, List<Line> below, ColumnChoices choices) {
+        return of(line, below, choices).map(Header::prepared);
+    }
+
+    private Header prepared() {
+        if (kind instanceof OfTool(ToolExport tool)) {
+            layout.readAs(tool);
         }
-        return Optional.ofNullable(best);
+        return this;
+    }
+
+    /// Whether it is only a word such as "Servers" above a much wider header that has no known heading.
+    private boolean isTitleOf(List<Line> lines) {
+        Line wide = HeaderRow.byShape(lines);
+        return weight() == 1
+                && wide.number() > line.number()
+                && wide.filledCells() >= 2 * line.filledCells()
+                && !looksLikeData(wide)
+                && new Layout(
+                                wide.cells(),
+                                lines.subList(lines.indexOf(wide), lines.size()),
+                                ColumnChoices.of(List.of()))
+                        .showsSystems();
+    }
+
+    /// Whether its headings leave no doubt, so that a row which the user named for another table does not replace it.
+    boolean isOfKnownExport() {
+        return !(kind instanceof Machines);
     }
 
     private boolean replaces(Header earlier) {

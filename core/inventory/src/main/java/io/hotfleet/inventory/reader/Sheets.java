@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.NullMarked;
 /// Chooses and reads the sheets of a workbook that describe machines.
 ///
 /// Every visible sheet with names and facts is read as a file of its own. If there is none, the first sheet with
-/// names is read. Of RVTools' workbook only vInfo is read, because its other sheets list disks, hosts and networks.
+/// systems is read, or else the first with names. Of RVTools' workbook only vInfo is read, because its other sheets
+// list disks, hosts and networks.
 @NullMarked
 final class Sheets {
     private final String file;
@@ -62,11 +64,14 @@ final class Sheets {
         List<Worksheet> withFacts =
                 visible.stream().filter(sheet -> is(sheet, Table::hasFacts)).toList();
         return withFacts.isEmpty()
-                ? List.of(visible.stream()
-                        .filter(sheet -> is(sheet, Table::hasNames))
-                        .findFirst()
+                ? List.of(first(visible, Table::showsSystems)
+                        .or(() -> first(visible, Table::hasNames))
                         .orElse(visible.getFirst()))
                 : withFacts;
+    }
+
+    private Optional<Worksheet> first(List<Worksheet> sheets, Predicate<Table> test) {
+        return sheets.stream().filter(sheet -> is(sheet, test)).findFirst();
     }
 
     private boolean is(Worksheet sheet, Predicate<Table> test) {

@@ -6,6 +6,7 @@ import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.InputText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.AlignedText;
 import io.hotfleet.inventory.document.Cells;
@@ -28,6 +29,7 @@ import io.hotfleet.inventory.table.MachineRows;
 import io.hotfleet.inventory.table.NameCell;
 import io.hotfleet.inventory.table.OtherRows;
 import io.hotfleet.inventory.table.UpdateResults;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.inventory.windows.FileName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// A CSV file, a text table or a worksheet: finds its header, and passes the rows to the reader for its kind.
@@ -44,6 +47,7 @@ final class Table implements AutoCloseable {
     static final int HEAD_ROWS = 50;
 
     private static final int HEADINGS_SHOWN_MAX = 5;
+    private static final int TOP_ROWS = 10;
 
     private final String name;
     private final Cells cells;
@@ -51,14 +55,56 @@ final class Table implements AutoCloseable {
     private final List<Line> head = new ArrayList<>();
     private final Optional<Header> header;
 
+    /// The row that the user has named as the header.
+    private final Optional<Line> namedRow;
+
     Table(String name, Cells cells, ColumnChoices choices) {
         this.name = name;
         this.cells = cells;
         this.choices = choices;
         for (Line line; head.size() < HEAD_ROWS && (line = nextLine()) != null; ) {
-            head.add(line);
+            head.add(HeaderRow.ofRvTools(line, choices).orElse(line));
         }
-        this.header = Header.find(head, choices).or(this::ofOneMachine);
+        Optional<Header> found = Header.find(head, choices);
+        this.namedRow = found.filter(Header::isOfKnownExport).isPresent() ? Optional.empty() : namedRow(found);
+        this.header = head.isEmpty() ? found : header(found).or(this::ofOneMachine);
+    }
+
+    /// The answer covers all tables, so it does not apply to one that has data in that row.
+    private Optional<Line> namedRow(Optional<Header> found) {
+        int number = choices.headerRow().orElse(-1);
+        if (number == 0) {
+            return Optional.of(HeaderRow.none(head))
+                    .filter(unused ->
+                            found.filter(one -> one.layout().size() > 1).isEmpty());
+        }
+        return IntStream.range(0, head.size())
+                .filter(i -> head.get(i).number() == number && !HeaderRow.isData(head, i))
+                .mapToObj(head::get)
+                .findFirst();
+    }
+
+    /// The user's answers can name another row, and columns that have no heading.
+    private Optional<Header> header(Optional<Header> found) {
+        Line line = namedRow.or(() -> found.map(Header::line)).orElseGet(() -> HeaderRow.byShape(head));
+        Line named = HeaderRow.named(line, choices);
+        return namedRow.isEmpty() && named.cells().equals(line.cells())
+                ? found
+                : Header.in(named, below(line), choices);
+    }
+
+    /// The header's row, also if its headings give no names.
+    private Line headings() {
+        return header.map(Header::line).orElseGet(() -> HeaderRow.named(namedRow.orElseGet(this::byShape), choices));
+    }
+
+    private Line byShape() {
+        return head.size() > 1 ? HeaderRow.byShape(head) : firstLine();
+    }
+
+    /// Whether it seems to list servers, although no heading says where their names are.
+    boolean showsSystems() {
+        return !head.isEmpty() && new Layout(headings().cells(), below(headings()), choices).showsSystems();
     }
 
     /// A single row of facts describes the machine that the file is named after.
@@ -111,7 +157,7 @@ final class Table implements AutoCloseable {
 
     /// The rows after the header that have been read so far.
     private List<Line> below(Line headings) {
-        return head.subList(head.indexOf(headings) + 1, head.size());
+        return head.stream().filter(line -> line.number() > headings.number()).toList();
     }
 
     boolean hasNames() {
@@ -126,7 +172,8 @@ final class Table implements AutoCloseable {
         InventoryFile.Kind kind =
                 found.kind() instanceof Header.Machines ? InventoryFile.Kind.TABLE : InventoryFile.Kind.IMPORT;
         InventoryFile inventory = new InventoryFile(name, kind, options);
-        head.subList(0, head.indexOf(found.line()))
+        head.stream()
+                .filter(line -> line.number() < found.line().number())
                 .forEach(title -> inventory.tally().skippedLine(InputText.TITLE_LINE, title.number()));
         if (found.listsMachines()) {
             machines(found.line(), found.layout(), inventory);
@@ -147,15 +194,36 @@ final class Table implements AutoCloseable {
         objects(header.map(Header::line).orElseGet(this::firstLine), rows, (kind, line) -> {});
     }
 
-    /// Without a recognised header the first row is taken for one, so that the user can choose the column of names.
-    void survey(TableSurvey survey) {
-        if (header.map(Header::listsMachines).orElseGet(() -> !isList())) {
-            Line headings = header.map(Header::line).orElseGet(this::firstLine);
-            Layout layout = header.map(Header::layout).orElseGet(() -> new Layout(headings.cells(), choices));
-            layout.findSystems();
-            Consumer<Line> rows = survey.table(headings.cells(), layout, choices);
-            eachBelow(headings, layout.index(Column.Other.NAME), line -> rows.accept(layout.unwrapped(line)));
-        }
+    /// Also true of a table without a column of names, so that one can be proposed or chosen.
+    boolean mayListMachines() {
+        return header.map(Header::listsMachines).orElseGet(() -> !isList());
+    }
+
+    /// Without its rows, which [#surveyRows] supplies.
+    SurveyedTable surveyed() {
+        return new SurveyedTable(
+                name, headings().number(), head.stream().limit(TOP_ROWS).toList(), surveyedLayout(), choices);
+    }
+
+    private Layout surveyedLayout() {
+        Layout layout =
+                header.map(Header::layout).orElseGet(() -> new Layout(headings().cells(), below(headings()), choices));
+        layout.findSystems();
+        return layout;
+    }
+
+    /// Without totals and notes.
+    void surveyRows(Consumer<SurveyedTable.Row> rows) {
+        Layout layout = surveyedLayout();
+        VendorData shipped = VendorFiles.shipped();
+        ReadOptions lenient = new ReadOptions(shipped.images(), shipped.catalogue(), false, List.of());
+        Function<Line, Optional<String>> names =
+                MachineRows.names(layout, choices, new InventoryFile(name, InventoryFile.Kind.TABLE, lenient));
+        eachBelow(headings(), layout.index(Column.Other.NAME), written -> {
+            Line line = layout.unwrapped(written);
+            names.apply(layout.answers().applyTo(line))
+                    .ifPresent(machine -> rows.accept(new SurveyedTable.Row(machine, line)));
+        });
     }
 
     private Line firstLine() {

@@ -1,36 +1,30 @@
 package io.hotfleet.inventory.reader;
 
-import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Fact;
-import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
-import io.hotfleet.inventory.document.Cells;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.merge.TableSelection;
-import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
-import io.hotfleet.inventory.table.Layout;
-import io.hotfleet.inventory.table.PlacementColumn;
+import io.hotfleet.inventory.table.HeadingWords;
 import io.hotfleet.inventory.table.StateCells;
 import io.hotfleet.inventory.windows.SecureBootFile;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/// The columns of the tables of machines, with what each is read as and its distinct values.
+/// The tables of machines among some files, with what each column is read as and its distinct values.
 @NullMarked
 public final class TableSurvey {
     private static final int COLUMNS_MAX = 200;
-    private static final int VALUES_MAX = 100;
 
     /// @param meaning one of [ColumnChoices#labels]; empty if the column is not read
     /// @param values the first distinct ones, with the number of their rows
@@ -38,13 +32,18 @@ public final class TableSurvey {
     public record Found(
             String heading, String meaning, Map<String, Integer> values, boolean mayRestrictWindow, boolean ofExport) {
 
+        /// False for a hypervisor's cluster, a folder or a backup job, which are also called Test and Production.
+        public boolean mayGroupServers() {
+            return !HeadingWords.areOfPlacesOrOtherWork(heading);
+        }
+
         /// Whether every cell is known to be a value of the fact, and none exempts its row, which only an unread cell
         /// does.
         public boolean canBeReadAs(Fact fact) {
             try {
                 values.keySet()
                         .forEach(cell -> FactValues.read(fact, new Value.Scalar(new Location("", 1, heading), cell)));
-                return values.size() < VALUES_MAX
+                return values.size() < SurveyedTable.VALUES_MAX
                         && values.keySet().stream().noneMatch(StateCells.exempts(Headings.key(heading)));
             } catch (FleetInvalid unreadable) {
                 return false;
@@ -52,82 +51,79 @@ public final class TableSurvey {
         }
     }
 
-    private final Map<String, Found> columns = new LinkedHashMap<>();
+    /// Receives every row of every table.
+    @FunctionalInterface
+    public interface Rows {
+        /// @param table its position among the tables
+        void add(int table, SurveyedTable.Row row);
+    }
 
-    /// Whether a column of hosts is read is known only after its last row.
-    private final List<Runnable> afterRows = new ArrayList<>();
+    private final List<SurveyedTable> tables = new ArrayList<>();
 
     private TableSurvey() {}
 
-    public static List<Found> of(List<Source> sources, TableSelection selection) {
+    public static TableSurvey of(List<Source> sources, TableSelection selection) {
         TableSurvey survey = new TableSurvey();
+        eachTable(sources, selection, table -> {
+            SurveyedTable surveyed = table.surveyed();
+            table.surveyRows(surveyed::add);
+            surveyed.finish();
+            survey.tables.add(surveyed);
+        });
+        return survey;
+    }
+
+    /// Reads the rows of the same tables again, because a survey keeps only the first.
+    public static void rows(List<Source> sources, TableSelection selection, Rows rows) {
+        AtomicInteger tables = new AtomicInteger();
+        eachTable(sources, selection, table -> {
+            int position = tables.getAndIncrement();
+            table.surveyRows(row -> rows.add(position, row));
+        });
+    }
+
+    private static void eachTable(List<Source> sources, TableSelection selection, Consumer<Table> reader) {
         ColumnChoices choices = ColumnChoices.of(selection);
-        for (Source source : sources) {
+        Consumer<Table> surveying = table -> {
+            if (table.mayListMachines()) {
+                reader.accept(table);
+            }
+        };
+        for (Source source : Source.shortlyNamed(sources)) {
             OpenSource.read(
                     source,
                     workbook -> {
-                        new Sheets(source.name(), workbook, choices, selection)
-                                .eachTable(table -> table.survey(survey));
+                        new Sheets(source.name(), workbook, choices, selection).eachTable(surveying);
                         return true;
                     },
                     file -> {
                         file.unwrap();
                         if (!SecureBootFile.matches(file) && FileKind.of(file) == FileKind.TABLE) {
-                            Table.of(file, choices).survey(survey);
+                            surveying.accept(Table.of(file, choices));
                         }
                         return true;
                     });
         }
-        survey.afterRows.forEach(Runnable::run);
-        return List.copyOf(survey.columns.values());
     }
 
-    /// Returns the reader of the table's rows.
-    Consumer<Cells.Line> table(List<String> headings, Layout layout, ColumnChoices choices) {
-        Map<Integer, String> meanings = new HashMap<>();
-        Column.all().forEach(column -> meanings.put(layout.index(column), column.label()));
-        List<String> suspects = layout.unreadWindowHeadings();
-        Map<Integer, Found> own = new HashMap<>();
-        for (int i = 0; i < headings.size() && columns.size() < COLUMNS_MAX; i++) {
-            String meaning = meanings.getOrDefault(
-                    i, choices.use(headings.get(i)).map(ColumnUse::label).orElse(""));
-            if (!headings.get(i).isEmpty() && !(meaning.isEmpty() && layout.isReadByTool(i))) {
-                own.put(
-                        i,
-                        columns.computeIfAbsent(
-                                headings.get(i),
-                                heading -> new Found(
-                                        heading,
-                                        meaning,
-                                        new LinkedHashMap<>(),
-                                        suspects.contains(heading),
-                                        layout.tool().isPresent())));
+    public List<SurveyedTable> tables() {
+        return tables;
+    }
+
+    /// Those of all tables. Columns with the same heading count as one.
+    public List<Found> columns() {
+        Map<String, Found> columns = new LinkedHashMap<>();
+        for (SurveyedTable table : tables) {
+            for (Found column : table.columns()) {
+                Found first = columns.get(column.heading());
+                if (first != null) {
+                    column.values().forEach((cell, rows) -> first.values().merge(cell, rows, Integer::sum));
+                } else if (columns.size() < COLUMNS_MAX) {
+                    columns.put(column.heading(), column);
+                }
             }
         }
-        Consumer<Cells.Line> values = line -> own.forEach((index, found) -> {
-            String cell = line.cell(index);
-            if (!cell.isEmpty()
-                    && (found.values().size() < VALUES_MAX || found.values().containsKey(cell))) {
-                found.values().merge(cell, 1, Integer::sum);
-            }
-        });
-        return PlacementColumn.of(Placement.Kind.RUNS_ON, layout, choices)
-                .map(hosts -> values.andThen(hosts(hosts, headings.get(hosts.index()), layout)))
-                .orElse(values);
-    }
-
-    private Consumer<Cells.Line> hosts(PlacementColumn hosts, String heading, Layout layout) {
-        List<String> names = new ArrayList<>();
-        afterRows.add(() -> columns.computeIfPresent(
-                heading,
-                (same, found) -> hosts.isRead(names::stream)
-                        ? new Found(heading, ColumnUse.RUNS_ON.label(), found.values(), false, found.ofExport())
-                        : found));
-        return line -> {
-            names.add(line.cell(layout.index(Column.Other.CLUSTER)));
-            names.add(line.cell(layout.index(Column.Other.NAME)));
-            hosts.row(names.getLast(), line);
-        };
+        return List.copyOf(columns.values());
     }
 
     public static boolean isFleetFile(Source source) {

@@ -108,6 +108,8 @@ final class PolicyText {
                         tables.leaveOut(),
                         "keep",
                         tables.keep(),
+                        "values",
+                        tables.values(),
                         "rings",
                         written(tables.rings()),
                         "groups",

@@ -14,6 +14,8 @@ public sealed interface Column {
     /// Columns by the [Headings#key] of their heading, in order of preference.
     Map<String, Column> BY_HEADING = byHeading();
 
+    Column PRODUCT = new OfFact(Fact.PRODUCT);
+
     /// The name that `--column` and messages use.
     String label();
 

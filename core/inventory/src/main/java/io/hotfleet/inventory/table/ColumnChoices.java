@@ -3,10 +3,12 @@ package io.hotfleet.inventory.table;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.ShellCommand;
 import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.merge.TableSelection;
@@ -17,7 +19,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -69,6 +73,9 @@ public final class ColumnChoices {
     }
 
     private static boolean replaces(String later, String earlier) {
+        if (later.startsWith(TableAnswers.HEADER) || earlier.startsWith(TableAnswers.HEADER)) {
+            return later.startsWith(TableAnswers.HEADER) && earlier.startsWith(TableAnswers.HEADER);
+        }
         boolean sameUse = ColumnUse.in(later).isPresent() && ColumnUse.in(later).equals(ColumnUse.in(earlier));
         return (sameUse && heading(later).isEmpty())
                 || (same(heading(later), heading(earlier)) && !ColumnUse.canCombine(later, earlier));
@@ -148,6 +155,10 @@ public final class ColumnChoices {
             if (ColumnUse.in(mapping).isPresent()) {
                 continue;
             }
+            if (mapping.startsWith(TableAnswers.HEADER)) {
+                requireRow(heading(mapping));
+                continue;
+            }
             int equals = mapping.indexOf('=');
             if (equals < 0) {
                 throw invalid("\"" + mapping + "\" must have the form COLUMN=HEADING, such as name=\"Server ID\"");
@@ -158,6 +169,35 @@ public final class ColumnChoices {
             }
         }
         return headings;
+    }
+
+    private static void requireRow(String text) {
+        Integer row = PlainText.number(text);
+        if (row == null || row < 0) {
+            throw invalid("\"" + text + "\" is not the number of a row, or 0 for a table without a header");
+        }
+    }
+
+    /// The row that the user has named as the header; 0 if there is none.
+    public OptionalInt headerRow() {
+        return mappings.stream()
+                .filter(mapping -> mapping.startsWith(TableAnswers.HEADER))
+                .map(mapping -> PlainText.number(heading(mapping)))
+                .filter(Objects::nonNull)
+                .mapToInt(Integer::intValue)
+                .findFirst();
+    }
+
+    public TableSelection selection() {
+        return selection;
+    }
+
+    /// Whether any answer is about the column with this heading.
+    public boolean mentions(String heading) {
+        return mappings.stream()
+                        .anyMatch(mapping -> TableAnswers.isAboutColumn(mapping) && same(heading(mapping), heading))
+                || selection.explainsCellsUnder(heading)
+                || selection.leavesOutCellsUnder(heading);
     }
 
     private static Column column(String label) {
@@ -247,7 +287,16 @@ public final class ColumnChoices {
     }
 
     public Optional<ColumnUse> use(String heading) {
-        return uses.keySet().stream().filter(use -> has(use, heading)).findFirst();
+        return uses.keySet().stream()
+                .filter(use -> !use.onlyDescribes() && has(use, heading))
+                .findFirst();
+    }
+
+    /// The use of the column that [ColumnUse#onlyDescribes] it.
+    public Optional<ColumnUse> description(String heading) {
+        return uses.keySet().stream()
+                .filter(use -> use.onlyDescribes() && has(use, heading))
+                .findFirst();
     }
 
     private boolean has(ColumnUse use, String heading) {
@@ -260,7 +309,7 @@ public final class ColumnChoices {
         return use(heading);
     }
 
-    boolean isOff(Column column) {
+    public boolean isOff(Column column) {
         return "".equals(headings.get(column));
     }
 

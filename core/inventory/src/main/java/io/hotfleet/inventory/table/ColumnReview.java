@@ -241,24 +241,28 @@ final class ColumnReview {
     }
 
     private Optional<ColumnQuestion> aboutStates(ColumnCells column) {
-        Predicate<String> settled =
-                cell -> isReported(column, cell) || inventory.selection().keeps(StateCells.entry(column, cell));
-        Optional<ColumnQuestion> state = column.isRead() ? Optional.empty() : StateCells.question(column, settled);
+        Predicate<String> kept = cell -> inventory.selection().keeps(StateCells.entry(column, cell));
+        Predicate<String> reported = cell -> isReported(column, cell);
+        Optional<ColumnQuestion> state =
+                column.isRead() ? Optional.empty() : StateCells.question(column, kept, reported);
         if (state.isPresent() || !ofExport || is(column, Other.RING)) {
             return state;
         }
         Predicate<String> exempting = isStatusOfTool(column)
                 ? StateCells::isWithoutPower
                 : StateCells.exempts(Headings.key(column.heading()));
-        return StateCells.aboutCells(column, exempting.and(settled.negate()));
+        return StateCells.aboutCells(column, exempting.and(kept.or(reported).negate()));
     }
 
     private Optional<ColumnQuestion> question(ColumnCells column) {
         Optional<ColumnQuestion> state = aboutStates(column);
         if (column.isRead()) {
             return is(column, Other.CLUSTER) && !layout.isChosen(Other.CLUSTER)
-                    ? GuestClusters.question(column, layout.header())
+                    ? GuestClusters.question(column, layout, choices)
                     : state;
+        }
+        if (!ofExport && isUnreadCluster(column)) {
+            return GuestClusters.aboutUnread(column, layout);
         }
         Optional<ColumnQuestion> witness = WitnessCells.question(column, inventory);
         if (witness.isPresent()) {
@@ -288,6 +292,12 @@ final class ColumnReview {
                 .or(() -> noOrder ? Optional.empty() : order.question(column));
     }
 
+    private boolean isUnreadCluster(ColumnCells column) {
+        return Headings.key(column.heading()).equals("cluster")
+                && layout.index(Other.CLUSTER) < 0
+                && !choices.isOff(Other.CLUSTER);
+    }
+
     /// Whether it names cities whose clocks differ.
     private static boolean spansZones(ColumnCells column) {
         return column.values().stream()
@@ -313,8 +323,7 @@ final class ColumnReview {
             String key = Headings.key(column.heading());
             // A plain table has such a column unread only if it is the hypervisor's, or the second of its kind.
             boolean skipped = ofExport
-                    ? key.equals("cluster")
-                            && GuestClusters.isOfHosts(layout.sample().writtenKeys(), choices)
+                    ? key.equals("cluster") && GuestClusters.isOfHosts(layout.sample(), choices)
                     : Column.BY_HEADING.containsKey(key);
             boolean declined = PartnerCells.isHeaded(column.heading()) && (choices.isOff(Other.CLUSTER) || skipped);
             if (!declined && !column.isHeaded(HeadingWords.OF_PLACES)) {
@@ -357,9 +366,13 @@ final class ColumnReview {
     private ColumnQuestion aboutPartners(ColumnCells column, List<Partners> found, boolean wholeColumn) {
         String example = ColumnCells.listed(found.stream().map(Partners::toString), "; ");
         if (hasLabels(column)) {
+            boolean mayBeMapped = !ofObjects && layout.index(Other.CLUSTER) < 0;
+            Optional<ColumnQuestion> doubtful = mayBeMapped ? GuestClusters.aboutUnmapped(column) : Optional.empty();
+            if (doubtful.isPresent()) {
+                return doubtful.get();
+            }
             boolean clusters = wholeColumn
-                    && !ofObjects
-                    && layout.index(Other.CLUSTER) < 0
+                    && mayBeMapped
                     && found.stream()
                             .allMatch(one ->
                                     one.failover() && column.slots(one.label()).size() == 1);

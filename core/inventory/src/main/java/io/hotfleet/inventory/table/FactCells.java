@@ -1,8 +1,10 @@
 package io.hotfleet.inventory.table;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.inventory.FleetInvalid;
@@ -13,8 +15,10 @@ import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.fact.FactValues;
+import io.hotfleet.inventory.fact.Hint;
 import io.hotfleet.inventory.fact.Passing;
 import io.hotfleet.inventory.fact.PrintedUpdates;
+import io.hotfleet.inventory.fact.SourceField;
 import io.hotfleet.inventory.fact.SystemName;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.merge.InventoryFile;
@@ -40,9 +44,6 @@ final class FactCells {
     private static final int REMEMBERED_MAX = 10_000;
 
     private static final Pattern MARKETING_VERSION = Pattern.compile("(?i)2[0-9]H[12]|10([.,]0)?");
-    /// vSphere also gives this label to guests that are newer than itself.
-    private static final Pattern VSPHERE_SERVER_2022 =
-            Pattern.compile("(?i)Microsoft Windows Server 2022 \\(64[- ]bit\\)");
 
     /// The version of a workstation beside a column that says only "Windows". A bare 10 may be that of any kernel.
     private static final Pattern CLIENT_VERSION =
@@ -70,6 +71,7 @@ final class FactCells {
     private final InventoryFile inventory;
     private final UpdateStates updateStates;
     private final Optional<UpdateResults> results;
+    private final int otherSystems;
     private final int[] indexes;
     private final Map<List<String>, Result> remembered = new HashMap<>();
 
@@ -82,9 +84,13 @@ final class FactCells {
         IntStream ofFacts = layout.indexes().entrySet().stream()
                 .filter(entry -> !others.contains(entry.getKey()))
                 .mapToInt(Map.Entry::getValue);
-        this.indexes = IntStream.concat(
-                        IntStream.concat(ofFacts, updateStates.indexes()),
+        this.otherSystems = layout.otherSystems();
+        this.indexes = Stream.of(
+                        ofFacts,
+                        IntStream.of(otherSystems),
+                        updateStates.indexes(),
                         results.stream().flatMapToInt(UpdateResults::indexes))
+                .flatMapToInt(some -> some)
                 .toArray();
     }
 
@@ -180,16 +186,18 @@ final class FactCells {
         /// The name of the system may also be in a column such as "OS version".
         private @Nullable Diagnostic product() {
             Fact source = isOpen(text(Fact.PRODUCT)) || isVague(text(Fact.PRODUCT)) ? Fact.BUILD : Fact.PRODUCT;
-            if (source == Fact.BUILD && !isSystemName(text(source))) {
-                return null;
-            }
-            if (VSPHERE_SERVER_2022.matcher(text(source)).matches()) {
-                remarks.add(Diagnostic.of(DiagnosticCode.PRODUCT_ONLY_SUGGESTED, "vSphere", text(source)));
-                facts.put(Fact.PRODUCT, FactSheet.UNKNOWN);
+            boolean named = source == Fact.PRODUCT || isSystemName(text(source));
+            String system = named && source == Fact.BUILD ? withWindows(text(source)) : text(Fact.PRODUCT);
+            if (SystemCells.isOpenLabel(system)) {
+                if (!SystemCells.namesVersion(line.cell(otherSystems))) {
+                    labelOfVSphere(system);
+                    return null;
+                }
+                system = line.cell(otherSystems);
+            } else if (!named) {
                 return null;
             }
             String version = text(Fact.BUILD).matches("(?i)2[0-9]H[12]") ? " " + text(Fact.BUILD) : "";
-            String system = source == Fact.BUILD ? withWindows(text(source)) : text(source);
             return switch (SystemName.of(corrected(system) + version)) {
                 case SystemName.Supported supported -> {
                     facts.putAll(supported.facts());
@@ -206,6 +214,21 @@ final class FactCells {
                     yield null;
                 }
             };
+        }
+
+        /// Such a label proves no product, so it counts only once the user has accepted it.
+        private void labelOfVSphere(String label) {
+            boolean accepted = inventory.selection().keeps(TableChoices.SUGGESTED_PRODUCTS);
+            if (SystemName.isServer2016OrLater(label)) {
+                if (accepted) {
+                    facts.put(Fact.PRODUCT, Hint.SERVER_2016_OR_LATER);
+                }
+            } else if (accepted || inventory.selection().keeps(TableChoices.PLAIN_2022)) {
+                facts.put(Fact.PRODUCT, new Hint(Product.SERVER_2022.id(), SourceField.RVTOOLS_GUEST));
+            } else {
+                remarks.add(Diagnostic.of(DiagnosticCode.PRODUCT_ONLY_SUGGESTED, "vSphere", label));
+                facts.put(Fact.PRODUCT, FactSheet.UNKNOWN);
+            }
         }
 
         /// The registry of Windows 11 says Windows 10, and so do the tools that copy it.
@@ -327,6 +350,9 @@ final class FactCells {
         }
 
         private @Nullable String product(Map<Fact, Object> known) {
+            if (known.get(Fact.PRODUCT) instanceof Hint) {
+                return null;
+            }
             boolean evident = !FactSheet.UNKNOWN.equals(known.getOrDefault(Fact.PRODUCT, FactSheet.UNKNOWN))
                     || !FactSheet.UNKNOWN.equals(known.getOrDefault(Fact.EDITION, FactSheet.UNKNOWN));
             return evident ? Passing.product(FactSheet.of(known)) : null;

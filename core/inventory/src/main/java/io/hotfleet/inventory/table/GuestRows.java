@@ -46,9 +46,13 @@ public final class GuestRows {
     static Optional<PlacementRecord> placement(
             String host, List<String> guests, String clustered, String state, String replicationMode, Location place) {
         boolean running = !StateCells.isWithoutPower(state) && !OFF_SAVED_PAUSED.contains(state);
-        return REPLICA.matcher(replicationMode).matches()
+        return isReplica(replicationMode)
                 ? Optional.empty()
                 : Optional.of(new PlacementRecord(
                         Placement.Kind.RUNS_ON, host, guests, ValueSpellings.flag(clustered), running, place));
+    }
+
+    static boolean isReplica(String replicationMode) {
+        return REPLICA.matcher(replicationMode).matches();
     }
 }

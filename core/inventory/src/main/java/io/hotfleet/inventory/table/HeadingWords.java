@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 /// The words of a heading. They never make a column readable: they only sharpen or dismiss what its cells suggest.
 
-final class HeadingWords {
+public final class HeadingWords {
     private static final Pattern BOUNDARY =
             Pattern.compile("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu}{2})(?=\\p{Lu}\\p{Ll}{2})");
 
@@ -20,6 +20,12 @@ final class HeadingWords {
                     + " location site data.?cent standort country land$ city rack owner contact vendor manufact hersteller model fqdn dns$");
 
     private HeadingWords() {}
+
+    /// Whether the column is about where a server is, or about other work than patching.
+    public static boolean areOfPlacesOrOtherWork(String heading) {
+        String words = of(ColumnCells.shortened(heading));
+        return OF_PLACES.matcher(words).find() || OF_OTHER_WORK.matcher(words).find() || words.contains("cluster");
+    }
 
     /// In lower case and separated by spaces: `StartHour` is `start hour`.
     static String of(String heading) {

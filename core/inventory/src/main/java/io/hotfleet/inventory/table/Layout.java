@@ -11,6 +11,7 @@ import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.PlainText;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class Layout {
     private static final Set<Fact> ONLY_OURS =
             Set.of(Fact.VBS, Fact.HOT_PATCH_TABLE, Fact.ARC, Fact.OPT_IN, Fact.UPDATE_SOURCE);
 
-    static final Column PRODUCT = new Column.OfFact(Fact.PRODUCT);
+    static final Column PRODUCT = Column.PRODUCT;
     static final Column BUILD = new Column.OfFact(Fact.BUILD);
     private static final Column PLATFORM = new Column.OfFact(Fact.PLATFORM);
     private static final List<Column> OF_NAMES = List.of(Column.Other.NAME, Column.Other.CLUSTER, Column.Other.RING);
@@ -57,6 +58,8 @@ public final class Layout {
     private final boolean factsChosen;
     private final boolean keepsExport;
     private final Set<Column> chosen;
+    private final Set<Column> guessed = new HashSet<>();
+    private final CellAnswers answers;
     private final Sample sample;
     private final WindowHeadings windowHeadings;
     private boolean listsOtherThings;
@@ -81,7 +84,8 @@ public final class Layout {
         chosen = Column.all().stream()
                 .filter(column -> indexes.containsKey(column) || choices.isOff(column))
                 .collect(Collectors.toSet());
-        sample = new Sample(keys, header.stream().map(Headings::key).toList(), rows);
+        answers = new CellAnswers(header, choices.selection());
+        sample = new Sample(keys, header.stream().map(Headings::key).toList(), answers.applyTo(rows));
         boolean keptPlain = header.stream().anyMatch(choices::keepsPlainTable);
         List<Column> mapped = indexes.keySet().stream()
                 .filter(column -> column != Column.Other.NAME)
@@ -89,7 +93,7 @@ public final class Layout {
         factsChosen = keptPlain || !mapped.isEmpty();
         keepsExport =
                 !keptPlain && mapped.stream().allMatch(column -> schedules(column) && choices.keepsExport(column));
-        boolean ofHosts = GuestClusters.isOfHosts(sample.writtenKeys(), choices);
+        boolean ofHosts = GuestClusters.isOfHosts(sample, choices);
         Column.BY_HEADING.forEach((key, column) -> {
             int index = keys.indexOf(key);
             boolean off = choices.isOff(column) || (ofHosts && key.equals("cluster"));
@@ -154,6 +158,12 @@ public final class Layout {
             listsOtherThings = machines != name;
             indexes.compute(Column.Other.NAME, (column, before) -> machines < 0 ? null : machines);
         }
+        if (hasNames() && !isNameChosen() && sample.most(index(Column.Other.NAME), cell -> cell.length() == 1)) {
+            NameCandidates.likeHostNames(this).ifPresent(better -> {
+                indexes.put(Column.Other.NAME, better);
+                guessed.add(Column.Other.NAME);
+            });
+        }
         // In the lists of WSUS, and of drivers, a version that looks like that of Windows has another revision.
         preferPrecise(
                 BUILD,
@@ -178,6 +188,16 @@ public final class Layout {
 
     public boolean isNameChosen() {
         return hasNames() && chosen.contains(Column.Other.NAME);
+    }
+
+    /// Whether the names are those of a tool or of the user's choice, which no guess replaces.
+    boolean areNamesCertain() {
+        return tool != null || chosen.contains(Column.Other.NAME) || (listsOtherThings && hasNames());
+    }
+
+    /// Whether an answer has replaced the column's usual meaning.
+    boolean isOverridden(int index) {
+        return keys.get(index).isEmpty() && !sample.writtenKeys().get(index).isEmpty();
     }
 
     /// Whether each row is something on a machine, such as a finding, so that a machine has many rows.
@@ -228,7 +248,41 @@ public final class Layout {
             return Optional.empty();
         }
         indexes.put(PRODUCT, found[0]);
+        guessed.add(PRODUCT);
         return Optional.of(header.get(found[0]));
+    }
+
+    /// A further column of systems, for the rows whose own does not prove the version; -1 if there is none.
+    public int otherSystems() {
+        return unread().filter(i -> !keys.get(i).isEmpty() && !isReadByTool(i) && sample.isFullOfSystems(i))
+                .filter(i -> !SystemCells.mayBeOfOtherSystem(header.get(i)))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /// The column from which the systems are read, also in an export; -1 if there is none.
+    public int systems() {
+        return tool == null
+                ? index(PRODUCT)
+                : tool.systems().stream()
+                        .mapToInt(sample.writtenKeys()::indexOf)
+                        .filter(index -> index >= 0)
+                        .findFirst()
+                        .orElse(-1);
+    }
+
+    /// Whether any of the first rows names a version of Windows.
+    public boolean showsSystems() {
+        return IntStream.range(0, header.size()).anyMatch(i -> sample.values(i).anyMatch(SystemCells::namesWindows));
+    }
+
+    /// Whether only its cells gave the column its meaning.
+    public boolean isGuessed(Column column) {
+        return guessed.contains(column);
+    }
+
+    public CellAnswers answers() {
+        return answers;
     }
 
     /// Whether no column shows the version of Windows, and the user has not chosen that.
@@ -245,7 +299,7 @@ public final class Layout {
     }
 
     /// Whether the user has mapped the column in this table, or switched it off.
-    boolean isChosen(Column column) {
+    public boolean isChosen(Column column) {
         return chosen.contains(column);
     }
 
@@ -382,7 +436,7 @@ public final class Layout {
         return Collections.unmodifiableMap(indexes);
     }
 
-    List<String> header() {
+    public List<String> header() {
         return header;
     }
 
@@ -395,8 +449,9 @@ public final class Layout {
         List<String> ignored = new ArrayList<>();
         for (int i = 0; i < header.size(); i++) {
             boolean used = choices.use(header.get(i))
-                    .filter(use -> use != ColumnUse.IGNORE)
-                    .isPresent();
+                            .filter(use -> use != ColumnUse.IGNORE)
+                            .isPresent()
+                    || choices.description(header.get(i)).isPresent();
             if (!read.contains(i) && !header.get(i).isEmpty() && !used) {
                 String key = keys.get(i);
                 Optional<String> meant = tool != null

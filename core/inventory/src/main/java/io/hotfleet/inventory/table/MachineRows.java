@@ -77,9 +77,11 @@ public final class MachineRows {
                 .ifPresent(heading ->
                         inventory.tally().remark(ColumnText.SYSTEM_FOUND_BY_CELLS.of(ColumnCells.shortened(heading))));
         Optional<UpdateResults> results = inventory.isTable() ? UpdateResults.ofMachines(layout) : Optional.empty();
-        Set<Integer> read = new HashSet<>(layout.indexes().values());
-        IntStream.range(0, layout.header().size()).filter(layout::isReadByTool).forEach(read::add);
+        Set<Integer> read = readColumns(layout);
         this.otherRows = new OtherRows(layout.index(Column.Other.NAME), read);
+        if (layout.tool().equals(Optional.of(ToolExport.RVTOOLS))) {
+            read.add(layout.otherSystems());
+        }
         results.ifPresent(columns -> columns.indexes().forEach(read::add));
         this.layout = layout;
         this.windows = new WindowColumns(layout, inventory);
@@ -98,7 +100,27 @@ public final class MachineRows {
         this.export = layout.tool().map(tool -> tools.of(tool, layout));
     }
 
-    public void row(Line line) {
+    /// For a survey: the machine that each row names, which is empty for a template or the like. A total or a note has
+    /// none.
+    public static Function<Line, Optional<String>> names(Layout layout, ColumnChoices choices, InventoryFile trial) {
+        if (!layout.hasNames()) {
+            return line -> Optional.of("");
+        }
+        OtherRows otherRows = new OtherRows(layout.index(Column.Other.NAME), readColumns(layout));
+        Function<Line, String> name = layout.tool()
+                .map(tool -> new ToolRows(trial).of(tool, layout).andThen(row -> row.isNoMachine() ? "" : row.name()))
+                .orElseGet(() -> new NameColumn(layout, choices)::machine);
+        return line -> otherRows.kind(line).isPresent() ? Optional.empty() : Optional.of(name.apply(line));
+    }
+
+    private static Set<Integer> readColumns(Layout layout) {
+        Set<Integer> read = new HashSet<>(layout.indexes().values());
+        IntStream.range(0, layout.header().size()).filter(layout::isReadByTool).forEach(read::add);
+        return read;
+    }
+
+    public void row(Line written) {
+        Line line = layout.answers().applyTo(written);
         Optional<InputText> other = isSumOfCores(line) ? Optional.of(InputText.TOTAL_LINE) : otherRows.kind(line);
         if (other.isPresent()) {
             inventory.tally().skippedLine(other.get(), line.number());
@@ -146,6 +168,9 @@ public final class MachineRows {
         }
         inventory.listed(name, result.facts(), cluster, window, line.number());
         noteIfLabel(name, line);
+        if (layout.answers().keepsApart(clusterIndex, line.cell(clusterIndex))) {
+            inventory.columns().doubtfulCluster(line.cell(clusterIndex), name);
+        }
         if (result.exclusion() == null && NameCell.looksLikeRange(name)) {
             grouped.add(
                     Diagnostic.of(DiagnosticCode.COLUMN_NOT_FOLLOWED, ColumnText.NAME_IS_RANGE.of())
@@ -276,7 +301,7 @@ public final class MachineRows {
 
     private @Nullable String cluster(Line line) {
         String text = line.cell(clusterIndex);
-        if (namesNoCluster(text)) {
+        if (namesNoCluster(text) || layout.answers().keepsApart(clusterIndex, text)) {
             return null;
         }
         if (!HostName.isValid(text)

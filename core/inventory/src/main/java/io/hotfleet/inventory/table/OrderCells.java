@@ -54,8 +54,13 @@ public final class OrderCells {
     }
 
     static boolean isHeaded(ColumnCells column) {
-        return (column.isHeaded(HEADING) && !column.isHeaded(OF_PURCHASES))
-                || ColumnChoices.namesPatchGroups(column.heading());
+        return isHeaded(column.heading());
+    }
+
+    public static boolean isHeaded(String heading) {
+        String words = HeadingWords.of(ColumnCells.shortened(heading));
+        return (HEADING.matcher(words).find() && !OF_PURCHASES.matcher(words).find())
+                || ColumnChoices.namesPatchGroups(heading);
     }
 
     /// Asks only if the order would separate servers that otherwise restart together.

@@ -279,10 +279,15 @@ public final class PlacementColumn {
     }
 
     private boolean namesPlace(String cell) {
-        return !MachineRows.namesNoCluster(cell)
-                && !RingCells.isUnknown(cell)
-                && (kind != Placement.Kind.RUNS_ON
-                        || !NO_HOST.matcher(Headings.key(cell)).matches());
+        return kind == Placement.Kind.RUNS_ON ? namesHost(cell) : namesAnything(cell);
+    }
+
+    static boolean namesHost(String cell) {
+        return namesAnything(cell) && !NO_HOST.matcher(Headings.key(cell)).matches();
+    }
+
+    private static boolean namesAnything(String cell) {
+        return !MachineRows.namesNoCluster(cell) && !RingCells.isUnknown(cell);
     }
 
     private boolean isValid(String name) {

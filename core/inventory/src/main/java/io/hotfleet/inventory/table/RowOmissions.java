@@ -39,12 +39,16 @@ final class RowOmissions {
     private final DiagnosticGroups exemptButUpdated = new DiagnosticGroups();
     private final Set<Integer> used = new HashSet<>();
     private final Map<String, Diagnostic> withoutPower = new LinkedHashMap<>();
+    private final int replicationMode;
+    private final int state;
     private final List<String> kept = new ArrayList<>();
 
     RowOmissions(Layout layout, ColumnChoices choices, InventoryFile inventory) {
         this.layout = layout;
         this.choices = choices;
         this.inventory = inventory;
+        this.replicationMode = layout.sample().writtenKeys().indexOf("replicationmode");
+        this.state = layout.sample().writtenKeys().indexOf("state");
         int groups = layout.groupIndex(choices);
         layout.unread()
                 .filter(index -> inventory.isTable() && index != groups)
@@ -59,8 +63,8 @@ final class RowOmissions {
     }
 
     boolean leavesOut(String machine, Line line) {
-        boolean leftOut = byAnswer(machine, line) || byExemption(machine, line);
-        if (!leftOut && !answered.isEmpty()) {
+        boolean leftOut = byAnswer(machine, line) || byExemption(machine, line) || asReplica(machine, line);
+        if (!leftOut && (!answered.isEmpty() || replicationMode >= 0)) {
             kept.add(machine);
         }
         return leftOut;
@@ -86,6 +90,21 @@ final class RowOmissions {
             }
         }
         return leftOut;
+    }
+
+    /// `Get-VM` also lists the copy that Hyper-V Replica keeps of a machine, which runs only after a failover.
+    private boolean asReplica(String machine, Line line) {
+        String mode = line.cell(replicationMode);
+        boolean isReplica = !mode.isEmpty()
+                && GuestRows.isReplica(mode)
+                && (state < 0 || StateCells.isWithoutPower(line.cell(state)))
+                && !inventory.selection().keeps(TableChoices.MACHINE + machine);
+        if (isReplica) {
+            used.add(replicationMode);
+            String cell = StateCells.shown(layout.header().get(replicationMode), mode);
+            withoutPower.put(machine, Diagnostic.of(DiagnosticCode.ROWS_LEFT_OUT, SetupText.CELL_LEFT_OUT.of(cell)));
+        }
+        return isReplica;
     }
 
     private Optional<Diagnostic> reason(int index, String cell) {

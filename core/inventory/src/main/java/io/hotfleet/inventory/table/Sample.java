@@ -79,10 +79,7 @@ record Sample(List<String> keys, List<String> writtenKeys, List<Line> lines) {
     }
 
     boolean isFullOfSystems(int index) {
-        return values(index).anyMatch(SystemCells::namesWindows)
-                && most(
-                        index,
-                        text -> SystemCells.namesWindows(text) || SystemName.of(text) instanceof SystemName.NotWindows);
+        return values(index).anyMatch(SystemCells::namesWindows) && most(index, SystemCells::namesSystem);
     }
 
     boolean namesSystems(int index) {

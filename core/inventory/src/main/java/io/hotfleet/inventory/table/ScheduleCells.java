@@ -34,10 +34,6 @@ final class ScheduleCells {
     private static final Predicate<String> OFFSET = matching("(pt|[tdj])? ?\\+ ?[0-9]{1,2}( ?d| days?)?");
     private static final Predicate<String> CRON =
             matching("(cron|rate)\\(.*|([0-9]{1,2} ){2,3}[-0-9*?,/L]+ [-0-9*?,/]+ \\S+( \\*)?");
-    private static final Predicate<String> FOREIGN_DAY = matching(
-            "(.*\\P{L})?((lun|mar|mercre|jeu|vendre|same)di|dimanche|lunes|martes|mi[eé]rcoles|jueves|viernes|s[aá]bado|domingo|\\p{L}+-feira"
-                    + "|(lune|marte|mercole|giove|vener)d[iì]|sabato|domenica|(maan|dins|woens|donder|vrij|zater|zon|m[aå]n|tir?s|ons|tors|fre|l[øö]r|s[øö]n)dag"
-                    + "|sobota|niedziela|lauantai|sunnuntai|суббота|воскресенье)(\\P{L}.*)?|.*(曜|星期|요일).*");
     private static final Pattern ANY_TIME = Pattern.compile("(?i)" + CLOCK + "|(?<![0-9])[0-2][0-9][03]0(?![0-9])");
     private static final Pattern TIMESTAMP =
             Pattern.compile("(?<![0-9])20[12][0-9](?![0-9])|[0-9]{1,2}([./])[0-9]{1,2}\\1[0-9]{2}");
@@ -140,7 +136,8 @@ final class ScheduleCells {
             add(column, Other.WINDOW_OFFSET, Evidence.HINT);
         } else if (column.most(WindowCells.ZONE.asPredicate())) {
             add(column, Other.ZONE, Evidence.COMPLEMENT);
-        } else if (column.most(CRON.or(FOREIGN_DAY.and(TIMESTAMP.asPredicate().negate())))) {
+        } else if (column.most(CRON.or(
+                cell -> ForeignDays.areIn(cell) && !TIMESTAMP.matcher(cell).find()))) {
             add(column, null, Evidence.SCHEDULE);
         } else if (column.most(ScheduleCells::isDays)) {
             // FR and SA are also countries.

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The names of schedules, such as `web-sun-3am`, which mention a day but are no windows.
 final class ScheduleLabels {
+    private static final int SENTENCE_WORDS_MIN = 4;
 
     private ScheduleLabels() {}
 
@@ -24,6 +25,16 @@ final class ScheduleLabels {
                 && column.all(cell -> WindowCells.parsed(cell).isEmpty()
                         && !Remarks.mayMatter(
                                 WindowCells.DAY.matcher(HeadingWords.of(cell)).replaceAll("") + " ."));
+    }
+
+    /// Whether the column has sentences that mention a day, but neither hours nor particular weeks.
+    static boolean onlyMentionsDays(ColumnCells column) {
+        return !column.isRead()
+                && column.most(cell -> cell.split(" ", -1).length >= SENTENCE_WORDS_MIN)
+                && column.all(cell -> !WindowCells.TIMES.matcher(cell).find()
+                        && !WindowCells.SOME_WEEKS.matcher(cell).find()
+                        && !ScheduleCells.isDays(cell)
+                        && WindowCells.parsed(cell).isEmpty());
     }
 
     /// Whether the row's labels name only the day of its window, and no particular weeks that it lacks.

@@ -159,23 +159,29 @@ final class ScheduleQuestion {
     }
 
     /// A label such as `web-sun-3am` cannot be read. It is proposed to be ignored if the other columns give the
-    /// windows that it names.
+    /// windows that it names. A sentence that mentions a day is not part of the proposal, and is quoted once the
+    /// windows are read.
     private Optional<ColumnQuestion> withoutLabels(
             ColumnQuestion unreadable,
             List<ColumnCells> columns,
             List<Window> windows,
             Function<ColumnCells, Stream<String>> kept) {
-        List<ColumnCells> labels = columns.stream().filter(ScheduleLabels::fill).toList();
+        List<ColumnCells> labels = columns.stream()
+                .filter(column -> ScheduleLabels.fill(column) || isRemark(column))
+                .toList();
         if (labels.isEmpty()) {
             return Optional.empty();
         }
         List<Part> rest = parts(
                 columns.stream().filter(column -> !labels.contains(column)).toList(), windows);
         Map<String, Window> read = windowsWith(rest);
+        List<ColumnCells> names = labels.stream()
+                .filter(column -> ScheduleLabels.fill(column) && (rest.isEmpty() || !isRemark(column)))
+                .toList();
         boolean repeated = layout.sample().lines().stream()
                 .allMatch(
-                        line -> ScheduleLabels.onlyRepeat(labels, line, read.get(line.cell(layout.index(Other.NAME)))));
-        if (read.isEmpty() || !repeated) {
+                        line -> ScheduleLabels.onlyRepeat(names, line, read.get(line.cell(layout.index(Other.NAME)))));
+        if (read.isEmpty() || !repeated || (rest.isEmpty() && !names.equals(labels))) {
             return Optional.empty();
         }
         if (rest.isEmpty()) {
@@ -187,7 +193,7 @@ final class ScheduleQuestion {
                     unreadable.no(),
                     Proposal.NO));
         }
-        List<String> yes = Stream.concat(mappings(rest).stream(), declined(labels, kept).stream())
+        List<String> yes = Stream.concat(mappings(rest).stream(), declined(names, kept).stream())
                 .toList();
         return of(rest, true, unreadable.no())
                 .filter(question -> !question.yes().isEmpty())
@@ -245,6 +251,10 @@ final class ScheduleQuestion {
         Stream<String> ended = columns.stream()
                 .map(column -> restricts(column) ? ColumnUse.IGNORE.of(column.heading()) : column.declined());
         return Stream.concat(ended, columns.stream().flatMap(kept)).toList();
+    }
+
+    private boolean isRemark(ColumnCells column) {
+        return ScheduleLabels.onlyMentionsDays(column) && !restricts(column);
     }
 
     private boolean restricts(ColumnCells column) {

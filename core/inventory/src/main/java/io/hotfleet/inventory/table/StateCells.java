@@ -4,14 +4,11 @@ import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
-import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.ValueSpellings;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +56,6 @@ public final class StateCells {
             Pattern.compile("vendor|supplier|(third|3rd)party|extern(al)?|hersteller|lieferant");
     private static final Pattern OF_ORIGINS = HeadingWords.beginning("source discover start dhcp ip$");
 
-    private static final int SHOWN_CHARS_MAX = 200;
     private static final int BEGINNING_CHARS = 3;
     private static final Pattern ALLOWING_HEADING =
             Pattern.compile("(auto(matic|matisch(e[rs]?)?)?)?(patch(ing|en)?|reboot|restart|neustart)"
@@ -97,18 +93,26 @@ public final class StateCells {
                 : anywhere;
     }
 
-    /// A cell as `--keep` and `--leave-out` name it.
-    static String shown(String heading, String cell) {
-        String shown = PlainText.of(heading + ": " + cell).replaceAll("\\p{Cc}", " ");
-        return shown.substring(0, Math.min(shown.length(), SHOWN_CHARS_MAX));
+    /// A cell as answers name it.
+    public static String shown(String heading, String cell) {
+        return TableAnswers.cell(PlainText.of(heading), PlainText.of(cell));
     }
 
-    static boolean passes(String cell) {
+    /// Whether the cell is known to mean that its server is in service.
+    public static boolean passes(String cell) {
         return cell.isEmpty()
                 || MachineRows.isDash(cell)
                 || is(cell, IN_SERVICE)
                 || is(cell, ALSO_PASSING)
                 || Boolean.TRUE.equals(ValueSpellings.flag(cell));
+    }
+
+    /// Whether the cell is known to mean the opposite, under any heading.
+    public static boolean isOutOfService(String cell) {
+        return is(cell, NOT_IN_SERVICE)
+                || is(cell, SWITCHED_OFF)
+                || isWithoutPower(cell)
+                || VERDICT.matcher(cell).lookingAt();
     }
 
     /// Such a server may be running again tomorrow.
@@ -148,8 +152,9 @@ public final class StateCells {
         return column.any(cell -> is(cell, NOT_IN_SERVICE));
     }
 
-    /// @param settled whether the user has decided about a cell, or is warned of it elsewhere
-    static Optional<ColumnQuestion> question(ColumnCells column, Predicate<String> settled) {
+    /// @param kept whether the user has decided to keep the rows with a cell
+    /// @param reported whether the user is warned of a cell elsewhere
+    static Optional<ColumnQuestion> question(ColumnCells column, Predicate<String> kept, Predicate<String> reported) {
         boolean ofServer = !column.isHeaded(OF_OTHER_STATES);
         if (column.isHeaded(HeadingWords.OF_OTHER_WORK)
                 || column.isHeaded(OF_ORIGINS)
@@ -159,7 +164,7 @@ public final class StateCells {
         Predicate<String> stopped = cell -> ofServer && (is(cell, NOT_IN_SERVICE) || is(cell, SWITCHED_OFF));
         Predicate<String> out = stopped.or(forbidsRestarts(column))
                 .or(cell -> is(cell, EXEMPT) || (column.isHeaded(OF_PATCHERS) && is(cell, OUTSIDER)));
-        Predicate<String> open = cell -> !passes(cell) && !settled.test(cell);
+        Predicate<String> open = cell -> !passes(cell) && !kept.test(cell) && !reported.test(cell);
         // "State" is also part of an address.
         boolean headed = column.isHeaded(FLAG_HEADING)
                 || (ofServer && column.isHeaded(HEADING) && !column.all(cell -> cell.matches("[A-Z]{2}")));
@@ -167,24 +172,38 @@ public final class StateCells {
         if (!(headed || byCells || column.any(out)) || !column.any(headed || byCells ? open : open.and(out))) {
             return Optional.empty();
         }
-        List<String> yes = new ArrayList<>(List.of(ColumnUse.STATE.of(column.heading())));
         if (!headed && !(byCells && column.any(cell -> is(cell, IN_SERVICE)))) {
             // Among other remarks, a state concerns only its own rows.
             return aboutCells(column, open.and(out));
         }
-        // Where no state is understood, yes would leave out every server.
-        boolean understood = column.any(out.or(StateCells::passes));
-        if (!understood) {
-            yes.add(TableChoices.KEEP
-                    + entry(column, Collections.max(column.values(), Comparator.comparingInt(column::rows))));
-        }
-        return Optional.of(new ColumnQuestion(
+        Predicate<String> known = out.or(StateCells::isWithoutPower).or(cell -> isNo(column, cell));
+        Predicate<String> retired = kept.negate().and(reported).and(known);
+        return Optional.of(aboutStates(column, open, known, retired));
+    }
+
+    /// Under "Status", 0 may as well be the code for success.
+    private static boolean isNo(ColumnCells column, String cell) {
+        return Boolean.FALSE.equals(ValueSpellings.flag(cell)) && (!cell.equals("0") || column.isHeaded(FLAG_HEADING));
+    }
+
+    /// Proposes to leave out only the states that are known to mean out of service. A server with an unknown one, such
+    /// as "Warning", may be running, and would otherwise get no updates.
+    ///
+    /// @param retired the cells that raise no question by themselves, but which the answer should cover
+    private static ColumnQuestion aboutStates(
+            ColumnCells column, Predicate<String> open, Predicate<String> known, Predicate<String> retired) {
+        Predicate<String> asked = column.any(open.and(known)) ? open.and(known) : open;
+        List<String> yes = column.values().stream()
+                .filter(asked.or(retired))
+                .map(cell -> (known.test(cell) ? TableChoices.LEAVE_OUT : TableChoices.KEEP) + entry(column, cell))
+                .toList();
+        return new ColumnQuestion(
                 Topic.STATE,
                 List.of(column.heading()),
-                column.examples(open),
+                column.examples(asked),
                 yes,
                 List.of(column.declined()),
-                Proposal.of(understood)));
+                Proposal.YES);
     }
 
     static String entry(ColumnCells column, String cell) {

@@ -4,15 +4,20 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.SystemName;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// Recognises operating systems and builds by their cells.
-final class SystemCells {
+public final class SystemCells {
     private static final Pattern WINDOWS =
             Pattern.compile("(?i)(microsoft |ms )?(win|ws ?20|w2k|server 20)(?!.*guest).*");
     private static final Pattern YEAR = Pattern.compile("(?i)20[12][0-9]([ -](r2|st|d[ac]|core|ess).*)?");
+
+    /// vSphere also gives this label to guests that are newer than itself.
+    private static final Pattern VSPHERE_SERVER_2022 =
+            Pattern.compile("(?i)Microsoft Windows Server 2022 \\(64[- ]bit\\)");
 
     /// Not the `20348.1` of `20348.1.amd64fre`, which is the build of the installation media.
     private static final Pattern BUILD = Pattern.compile("(?<![0-9])[12][0-9]{4}\\.[1-9][0-9]{0,4}(?![0-9]|\\.\\w)");
@@ -30,8 +35,31 @@ final class SystemCells {
     }
 
     /// Stricter than [#namesVersion], which would also accept a year or an asset tag.
-    static boolean namesWindows(String text) {
-        return WINDOWS.matcher(text).matches() && namesVersion(text);
+    public static boolean namesWindows(String text) {
+        return WINDOWS.matcher(text).matches() && (namesVersion(text) || SystemName.isServer2016OrLater(text));
+    }
+
+    /// Whether it is a label of vSphere that may also stand for a newer version.
+    public static boolean isOpenLabel(String text) {
+        return SystemName.isServer2016OrLater(text)
+                || VSPHERE_SERVER_2022.matcher(text).matches();
+    }
+
+    /// Any operating system, with or without its version.
+    static boolean namesSystem(String text) {
+        SystemName system = SystemName.of(text);
+        return namesWindows(text) || system instanceof SystemName.NotWindows || system instanceof SystemName.Vague;
+    }
+
+    /// The name of Windows within a text that is not understood as a whole, such as "Майкрософт Windows Server 2019".
+    public static Optional<String> windowsIn(String text) {
+        int start = text.toLowerCase(Locale.ROOT).indexOf("win");
+        return start > 0
+                        && start < text.length()
+                        && !UpdateResults.isKb(text)
+                        && SystemName.of(text) instanceof SystemName.Unrecognised
+                ? Optional.of(text.substring(start)).filter(SystemCells::namesWindows)
+                : Optional.empty();
     }
 
     static boolean mayBeOfOtherSystem(String heading) {
@@ -49,6 +77,7 @@ final class SystemCells {
     static Optional<ColumnQuestion> question(ColumnCells column, Layout layout) {
         boolean products = layout.lacksProduct()
                 && (column.any(SystemCells::namesWindows)
+                        || isFullOfForeignSystems(column)
                         || column.most(cell -> YEAR.matcher(cell).matches() && namesVersion(cell)));
         boolean builds = layout.lacksBuild() && column.most(cell -> isBuild(cell, layout.lacksProduct()));
         if (!products && !builds) {
@@ -57,6 +86,11 @@ final class SystemCells {
         boolean likely = !mayBeOfOtherSystem(column.heading()) && !column.most(cell -> cell.matches("[0-9]{4}"));
         Column meaning = products ? Layout.PRODUCT : Layout.BUILD;
         return Optional.of(column.question(Topic.SYSTEM, column.examples(cell -> true), meaning.label(), likely));
+    }
+
+    private static boolean isFullOfForeignSystems(ColumnCells column) {
+        return column.any(cell -> windowsIn(cell).isPresent())
+                && column.all(cell -> windowsIn(cell).isPresent() || namesSystem(cell));
     }
 
     private static boolean isBuild(String cell, boolean evenWithoutRevision) {

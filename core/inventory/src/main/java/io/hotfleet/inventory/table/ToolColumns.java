@@ -21,7 +21,7 @@ enum ToolColumns {
             "isclustered|isdeleted|(primary|secondary)?(operational)?status(descriptions?)?|heartbeat|uptime|generation|version|automatic.*|replication.*|integration.*|memory.*"
                     + "|dynamic.*|numa.*|checkpoint.*|.*(id|path|location|enabled)|creationtime|lockondisconnect|cimsession"),
     /// Beside a host, it says that the virtual machine is a clustered role, not that it is a node.
-    HYPER_V_SELECTION("computername|vmname|vmhost|hypervhost", "isclustered"),
+    HYPER_V_SELECTION("computername|vmname|vmhost|hypervhost", "isclustered|replicationmode"),
     ACTIVE_DIRECTORY(
             "useraccountcontrol|objectguid|distinguishedname",
             ".*(sid|guid|count|flags|code|type)|msds.*|when.*|usn.*|dscore.*|pwd.*|password.*|account.*|primarygroup.*|serviceprincipal.*"),

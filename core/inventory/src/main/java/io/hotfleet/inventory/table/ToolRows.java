@@ -39,6 +39,9 @@ public final class ToolRows {
     /// The key under which a row offers the name that the user has mapped with `--column`.
     public static final String CHOSEN_NAME = "=name";
 
+    /// The same for a column of systems that the user has added to an export.
+    private static final String ADDED_SYSTEM = "=system";
+
     /// `10.0 (26100)`, `10.0.26100`, and the same for Windows NT 6.
     private static final Pattern BASE_BUILD =
             Pattern.compile("(?:10|[56])\\.[0-9][. ]\\(?([0-9]{4,5})\\)?(\\.[0-9]{1,5})?");
@@ -67,6 +70,7 @@ public final class ToolRows {
         List<String> keys = layout.sample().writtenKeys();
         keys.stream().filter(tool::reads).forEach(key -> indexes.put(key, keys.indexOf(key)));
         indexes.put(CHOSEN_NAME, layout.isNameChosen() ? layout.index(Column.Other.NAME) : -1);
+        indexes.put(ADDED_SYSTEM, layout.otherSystems());
         return line -> of(tool, key -> line.cell(indexes.getOrDefault(key, -1)));
     }
 
@@ -102,6 +106,11 @@ public final class ToolRows {
         /// It may be a label that is no valid name.
         public String name() {
             return name;
+        }
+
+        /// Whether the row is a template, an account or the like.
+        boolean isNoMachine() {
+            return skipped() != null;
         }
 
         /// Whether the row is no Windows machine in use, which is then recorded.
@@ -245,11 +254,27 @@ public final class ToolRows {
             if (!firmware.equals(FactSheet.UNKNOWN)) {
                 SourceField.RVTOOLS_FIRMWARE.put(facts, Fact.FIRMWARE, firmware);
             }
-            if (system.isEmpty()) {
-                suggested(text("osaccordingtotheconfigurationfile"));
+            String configured = text("osaccordingtotheconfigurationfile");
+            if (isOpen(system) && systemName(text(ADDED_SYSTEM)) instanceof SystemName.Supported added) {
+                facts.putAll(added.facts());
+            } else if (system.isEmpty()
+                    || (systemName(system) instanceof SystemName.Vague
+                            && systemName(configured) instanceof SystemName.Supported
+                            && inventory.selection().keeps(TableChoices.SUGGESTED_PRODUCTS))) {
+                suggested(configured);
             } else {
                 named(!systemName(system).equals(new SystemName.Unsupported("Windows 10")));
             }
+        }
+
+        /// Whether vSphere's label leaves the version of Windows open.
+        private boolean isOpen(String label) {
+            return switch (systemName(label)) {
+                case SystemName.Supported named ->
+                    Product.SERVER_2022.id().equals(named.facts().get(Fact.PRODUCT));
+                case SystemName.Vague unused -> true;
+                default -> label.isEmpty();
+            };
         }
 
         /// WSUS may describe a system that is newer than itself as an older one. The version column is that of the
@@ -304,6 +329,10 @@ public final class ToolRows {
                     systemName(inventory.selection().keeps(TableChoices.SUGGESTED_PRODUCTS) ? suggestion : "");
             if (accepted instanceof SystemName.Supported supported) {
                 confirmed(Objects.requireNonNull(supported.facts().get(Fact.PRODUCT)));
+                return;
+            }
+            if (accepted instanceof SystemName.Vague && SystemName.isServer2016OrLater(suggestion)) {
+                facts.put(Fact.PRODUCT, Hint.SERVER_2016_OR_LATER);
                 return;
             }
             if (accepted instanceof SystemName.Unsupported old) {

@@ -73,7 +73,7 @@ public record UpdateResults(int kb, List<Integer> states) {
                 : Optional.empty();
     }
 
-    private static boolean isKb(String cell) {
+    static boolean isKb(String cell) {
         return cell.length() <= CELL_CHARS_MAX && KB.matcher(cell).matches();
     }
 

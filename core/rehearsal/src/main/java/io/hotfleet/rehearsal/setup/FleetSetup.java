@@ -11,7 +11,6 @@ import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
-import io.hotfleet.domain.apply.TableMapping;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
@@ -156,6 +155,25 @@ public record FleetSetup(
     /// @param accepts sees each question about a column, and returns whether to give its proposed answer
     public SetupProposal propose(List<Source> files, Context context, Predicate<ColumnQuestion> accepts) {
         checkAnswers();
+        return propose(files, context, accepts, List.of());
+    }
+
+    /// The same, but servers without a window are no error. The proposal then has no fleet file, and names them.
+    public SetupProposal proposeOrDescribe(List<Source> files, Context context, Predicate<ColumnQuestion> accepts) {
+        try {
+            return propose(files, context, accepts);
+        } catch (InvalidInput e) {
+            if (window != null || !e.violations().getFirst().where().equals("/window")) {
+                throw e;
+            }
+            return new FleetSetup(fleet, null, test, order, null, testWindow, approval, hotpatching, pace, services)
+                    .propose(files, context, accepts);
+        }
+    }
+
+    /// @param guesses the questions whose proposed answers the files already have
+    private SetupProposal propose(
+            List<Source> files, Context context, Predicate<ColumnQuestion> accepts, List<ColumnQuestion> guesses) {
         boolean hasFleetFile = files.stream().anyMatch(TableSurvey::isFleetFile);
         Optional<Policy> live = hasFleetFile ? Optional.empty() : context.live().apply(fleet);
         boolean isNew = !hasFleetFile && live.isEmpty();
@@ -190,7 +208,8 @@ public record FleetSetup(
                                 .map(file -> file.with(question.proposed()))
                                 .toList(),
                         context,
-                        accepts);
+                        accepts,
+                        Stream.concat(guesses.stream(), Stream.of(question)).toList());
             }
         }
         List<String> controllers = tables == null ? List.of() : controllers(tables);
@@ -251,7 +270,7 @@ public record FleetSetup(
                 result == null ? List.of() : ServiceAnswers.withoutWitness(result),
                 problemMessage,
                 scheduled == null ? Map.of() : reading.spellings(scheduled.order()),
-                TableMapping.NONE,
+                reading.mapping(tables, guesses),
                 scheduled == null
                         ? List.of()
                         : scheduled.withoutWindow().stream().limit(NAMES_MAX).toList());

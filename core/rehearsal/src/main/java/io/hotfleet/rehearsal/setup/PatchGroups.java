@@ -26,6 +26,8 @@ final class PatchGroups {
             Pattern.compile("(?<![a-z])(qa|qs|uat|stag(ing|e$)|abnahme|(pre|non|vor).?prod)");
     private static final Pattern PILOT = Pattern.compile("pilot|canary|early");
     private static final Pattern CRITICAL = Pattern.compile("(?<![a-z]|non.|nicht.)(critical|kritisch)");
+    private static final Pattern PRODUCTION_WORD =
+            Pattern.compile("(?iu)(pro?d(u(?!ct$|kt$)\\p{L}{2,7})?|live)([-_ ]?[0-9a-d])?");
     private static final int PRODUCTION = 3;
 
     private PatchGroups() {}
@@ -33,7 +35,9 @@ final class PatchGroups {
     /// Test groups first, then by their numbers, or else critical and exempt ones last.
     /// Cells are one group if [Names] says that they are the
     /// same. A cell that is no name is left to the merge, whose message has its row.
-    static List<PatchGroup> of(Map<String, Integer> cells) {
+    ///
+    /// @param ofEnvironments whether production also follows the groups whose names are not understood
+    static List<PatchGroup> of(Map<String, Integer> cells, boolean ofEnvironments) {
         Map<String, PatchGroup> groups = new LinkedHashMap<>();
         cells.forEach((cell, rows) -> {
             if (Names.isValid(cell) && !RingCells.isUnknown(cell)) {
@@ -49,15 +53,17 @@ final class PatchGroups {
         }
         List<String> written = groups.values().stream().map(PatchGroup::name).toList();
         groups.replaceAll((key, group) -> new PatchGroup(RingCells.ringName(group.name(), written), group.machines()));
+        Comparator<String> order =
+                order(groups.values().stream().map(PatchGroup::name).toList(), ofEnvironments);
         return groups.values().stream()
-                .sorted(Comparator.comparing(
-                        PatchGroup::name,
-                        order(groups.values().stream().map(PatchGroup::name).toList())))
+                .sorted(Comparator.comparing(PatchGroup::name, order))
                 .toList();
     }
 
-    private static Comparator<String> order(List<String> groups) {
-        Comparator<String> byKind = Comparator.comparingInt(PatchGroups::rank).thenComparing(NaturalOrder::compare);
+    private static Comparator<String> order(List<String> groups, boolean ofEnvironments) {
+        Comparator<String> byKind = Comparator.comparingInt(PatchGroups::rank)
+                .thenComparing(group -> ofEnvironments && isProduction(group))
+                .thenComparing(NaturalOrder::compare);
         return areNumbered(groups)
                 ? Comparator.<String, Boolean>comparing(group -> !isPilot(group))
                         .thenComparingInt(OrderCells::number)
@@ -97,6 +103,10 @@ final class PatchGroups {
 
     static boolean isPilot(String group) {
         return rank(group) < PRODUCTION;
+    }
+
+    static boolean isProduction(String environment) {
+        return PRODUCTION_WORD.matcher(environment).matches();
     }
 
     /// A server without a group is unlikely to be critical or exempt.

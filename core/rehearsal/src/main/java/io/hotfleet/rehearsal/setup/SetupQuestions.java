@@ -1,24 +1,34 @@
 package io.hotfleet.rehearsal.setup;
 
+import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
+import io.hotfleet.inventory.reader.SurveyedTable;
 import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
+import io.hotfleet.inventory.table.ForeignDays;
+import io.hotfleet.inventory.table.OrderCells;
+import io.hotfleet.inventory.table.StateCells;
+import io.hotfleet.inventory.table.SystemCells;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,7 +41,7 @@ final class SetupQuestions {
     private static final Pattern OF_ROLES =
             Pattern.compile("(server)?(function|funktion|purpose.*|zweck|aufgabe)|rôles?");
     private static final Pattern OF_CORES = Pattern.compile("vcpus?|vcores?");
-    private static final Pattern OF_ENVIRONMENTS = Pattern.compile("env|environment|umgebung");
+    private static final int ENVIRONMENTS_MAX = 4;
     private static final int EXAMPLES = 5;
 
     private SetupQuestions() {}
@@ -71,15 +81,13 @@ final class SetupQuestions {
         Set<String> taken =
                 columns.stream().map(TableSurvey.Found::meaning).collect(Collectors.toCollection(HashSet::new));
         if (!taken.contains(Column.Other.NAME.label())) {
-            // Without an operating system, the table may list anything.
-            return taken.contains(Fact.PRODUCT.json())
-                    ? aboutNames(columns).stream().toList()
-                    : List.of();
+            return List.of();
         }
+        boolean hasGroups = wantsGroups && columns.stream().anyMatch(SetupQuestions::hasPatchGroups);
         List<ColumnQuestion> questions = new ArrayList<>();
         for (TableSurvey.Found column : columns) {
             Topic topic = column.meaning().isEmpty() && !column.values().isEmpty() ? topic(column, wantsGroups) : null;
-            if (topic == null) {
+            if (topic == null || (topic == Topic.ENVIRONMENT && hasGroups)) {
                 continue;
             }
             Column meaning =
@@ -96,49 +104,146 @@ final class SetupQuestions {
         return questions;
     }
 
-    /// The first column in which each row has another valid name.
-    private static Optional<ColumnQuestion> aboutNames(List<TableSurvey.Found> columns) {
-        return columns.stream()
-                .filter(column -> column.meaning().isEmpty()
-                        && Set.copyOf(column.values().values()).equals(Set.of(1)))
-                .filter(column -> column.values().keySet().stream()
-                        .allMatch(cell -> HostName.isValid(cell) && Character.isLetter(cell.charAt(0))))
-                .findFirst()
-                .map(column -> question(Topic.NAME, column, Column.Other.NAME));
+    /// About the first table whose headings give no usable names.
+    ///
+    /// @param isNew false for a live fleet, whose machines a guess must not rename
+    static Optional<ColumnQuestion> aboutNames(List<SurveyedTable> tables, boolean isNew) {
+        for (SurveyedTable table : tables) {
+            Optional<Integer> names = table.proposedNames().filter(unused -> isNew || !table.hasNames());
+            if (names.isPresent()) {
+                String heading = table.heading(names.get());
+                List<String> yes = new ArrayList<>(List.of(TableAnswers.column(heading, Column.Other.NAME.label())));
+                if (table.headerRow() == 0) {
+                    yes.add(TableAnswers.header(0));
+                }
+                return Optional.of(new ColumnQuestion(
+                        Topic.NAME,
+                        List.of(heading),
+                        examples(table.values(names.get()).keySet()),
+                        yes,
+                        List.of(ColumnUse.IGNORE.of(heading)),
+                        Proposal.YES));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// About the systems and weekdays that are written in another language.
+    static List<ColumnQuestion> aboutValues(List<TableSurvey.Found> columns) {
+        List<ColumnQuestion> questions = new ArrayList<>();
+        for (TableSurvey.Found column : columns) {
+            Map<String, String> meanings = new LinkedHashMap<>();
+            column.values().keySet().forEach(cell -> translated(column, cell)
+                    .ifPresent(text -> meanings.put(cell, text)));
+            boolean ofSystems = column.meaning().equals(Fact.PRODUCT.json());
+            // Among remarks, a day may as well be forbidden.
+            if (!meanings.isEmpty()
+                    && (ofSystems || meanings.size() * 2 >= column.values().size())) {
+                questions.add(new ColumnQuestion(
+                        Topic.VALUES,
+                        List.of(column.heading()),
+                        examples(meanings.keySet().stream()
+                                .map(cell -> cell + " = " + meanings.get(cell))
+                                .toList()),
+                        meanings.entrySet().stream()
+                                .map(value -> TableAnswers.VALUE
+                                        + StateCells.shown(PlainText.unwrapped(column.heading()), value.getKey()) + "="
+                                        + value.getValue())
+                                .toList(),
+                        List.of(ColumnUse.IGNORE.of(column.heading())),
+                        Proposal.YES));
+            }
+        }
+        return questions;
+    }
+
+    private static Optional<String> translated(TableSurvey.Found column, String cell) {
+        if (column.meaning().equals(Fact.PRODUCT.json())) {
+            return SystemCells.windowsIn(cell);
+        }
+        boolean mayBeSchedule = column.meaning().isEmpty() || column.meaning().startsWith(Column.Other.WINDOW.label());
+        return mayBeSchedule ? ForeignDays.inEnglish(cell) : Optional.empty();
     }
 
     private static ColumnQuestion question(Topic topic, TableSurvey.Found column, Column meaning) {
+        String mapping = meaning.label() + "=" + column.heading();
         return new ColumnQuestion(
                 topic,
                 List.of(column.heading()),
                 examples(column.values().keySet()),
-                List.of(meaning.label() + "=" + column.heading()),
+                topic == Topic.ENVIRONMENT
+                        ? List.of(ColumnUse.ENVIRONMENT.of(column.heading()), mapping)
+                        : List.of(mapping),
                 List.of(ColumnUse.CONFIRM.of(column.heading())),
                 Proposal.YES);
     }
 
-    /// The patch groups of a plain table are read without a question. Without any, its environments can serve.
+    /// A heading such as "Patch group" needs no question in a plain table. Without patch groups, environments can
+    /// serve.
     private static @Nullable Topic topic(TableSurvey.Found column, boolean wantsGroups) {
-        if (column.ofExport()) {
-            boolean groups = ColumnChoices.namesPatchGroups(column.heading())
-                    && column.values().size() <= PatchGroups.GROUPS_MAX;
-            return groups && wantsGroups ? Topic.PATCH_GROUPS : null;
-        }
-        String key = Headings.key(column.heading());
-        if (wantsGroups && OF_ENVIRONMENTS.matcher(key).matches() && separatesTestServers(column)) {
+        if (wantsGroups && hasPatchGroups(column)) {
             return Topic.PATCH_GROUPS;
         }
+        if (wantsGroups && hasEnvironments(column)) {
+            return Topic.ENVIRONMENT;
+        }
+        if (column.ofExport()) {
+            return null;
+        }
+        String key = Headings.key(column.heading());
         if (OF_ROLES.matcher(key).matches() && column.canBeReadAs(Fact.ROLES)) {
             return Topic.ROLES;
         }
         return OF_CORES.matcher(key).matches() && column.canBeReadAs(Fact.CORES) ? Topic.CORES : null;
     }
 
-    private static boolean separatesTestServers(TableSurvey.Found column) {
+    /// A numbered word beside Pilot or Test, or a word such as "Wave" alone.
+    private static boolean hasPatchGroups(TableSurvey.Found column) {
         Set<String> cells = column.values().keySet();
-        return cells.size() <= PatchGroups.GROUPS_MAX
-                && cells.stream().anyMatch(PatchGroups::isPilot)
-                && !cells.stream().allMatch(PatchGroups::isPilot);
+        if (!column.meaning().isEmpty() || cells.isEmpty() || cells.size() > PatchGroups.GROUPS_MAX) {
+            return false;
+        }
+        if (ColumnChoices.namesPatchGroups(column.heading())) {
+            return column.ofExport();
+        }
+        List<String> others = cells.stream()
+                .filter(cell -> !PatchGroups.isPilot(cell) && !new PatchGroup(cell, 0).seemsExempt())
+                .toList();
+        Set<String> words = others.stream()
+                .map(cell -> Headings.key(cell).replaceAll("[0-9].*", ""))
+                .collect(Collectors.toSet());
+        boolean numbered = PatchGroups.areNumbered(others) && words.size() == 1;
+        if (!numbered || !column.mayGroupServers()) {
+            return false;
+        }
+        // Names of servers and hosts, such as test01 beside app01, have no space before their number.
+        boolean besidePilot = cells.stream().anyMatch(cell -> PatchGroups.isPilot(cell) && !HostName.isValid(cell))
+                || cells.stream().anyMatch(cell -> PatchGroups.isPilot(cell) && OrderCells.number(cell) < 0);
+        return besidePilot
+                || (ColumnChoices.namesPatchGroups(words.iterator().next()) && !OrderCells.isHeaded(column.heading()));
+    }
+
+    /// Words for test and production. Where the others are not understood, most servers must be in production.
+    private static boolean hasEnvironments(TableSurvey.Found column) {
+        Map<String, Integer> cells = column.values();
+        if (cells.size() > PatchGroups.GROUPS_MAX || cells.size() < 2 || !column.mayGroupServers()) {
+            return false;
+        }
+        int production = rows(cells, PatchGroups::isProduction);
+        int test = rows(cells, PatchGroups::isPilot);
+        int all = rows(cells, cell -> true);
+        if (Headings.key(column.heading()).startsWith("env") && test > 0) {
+            return test < all;
+        }
+        boolean understood = test > 0 && (production + test) * 2 >= all;
+        return production > 0 && (understood || (production * 2 >= all && cells.size() <= ENVIRONMENTS_MAX));
+    }
+
+    private static int rows(Map<String, Integer> cells, Predicate<String> test) {
+        return cells.entrySet().stream()
+                .filter(cell -> test.test(cell.getKey()))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
     }
 
     private static String examples(Collection<String> all) {

@@ -10,6 +10,7 @@ import static io.hotfleet.domain.fleet.TableChoices.SHEET;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.apply.SetupProposal.Omission;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
+import io.hotfleet.domain.apply.TableMapping;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.ColumnQuestion;
@@ -26,9 +27,11 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.merge.RingCells;
 import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.inventory.reader.SurveyedTable;
 import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.inventory.table.Column;
@@ -59,6 +62,9 @@ final class TableReading {
     private static final Set<ColumnQuestion.Topic> OF_PLACES =
             Set.of(ColumnQuestion.Topic.HOST, ColumnQuestion.Topic.SITE, ColumnQuestion.Topic.RACK);
 
+    private static final Set<ColumnQuestion.Topic> ASKED_FIRST =
+            Set.of(ColumnQuestion.Topic.NAME, ColumnQuestion.Topic.VALUES, ColumnQuestion.Topic.PATCH_GROUPS);
+
     /// A fleet remembers each row that is left out, and needs some entries for its other choices.
     private static final int LEFT_OUT_ROWS_MAX = TableChoices.ENTRIES_MAX - 100;
 
@@ -71,6 +77,10 @@ final class TableReading {
     private final List<ColumnQuestion> aboutProducts = new ArrayList<>();
     private List<ColumnQuestion> aboutColumns = List.of();
     private List<TableSurvey.Found> columns = List.of();
+    private List<SurveyedTable> tables = List.of();
+
+    /// The choices that the set-up has made by a column's heading.
+    private final Set<String> defaults = new HashSet<>();
 
     /// @param live returns [Policy#DEFAULT] for a fleet that does not exist
     TableReading(List<Source> files, VendorData vendor, Function<String, Policy> live) {
@@ -86,38 +96,103 @@ final class TableReading {
     /// @param rings the groups that the user wants as rings, even if they seem exempt
     List<TableSurvey.Found> survey(
             Function<TableSurvey.Found, Boolean> readsGroups, List<String> rings, boolean isNew) {
-        columns = TableSurvey.of(files, selection());
-        List<String> hiding = choices.contains(TableChoices.OPTIONAL) ? mappingsThatHideAnExport() : List.of();
-        if (!hiding.isEmpty()) {
-            hiding.forEach(mapping -> choices.add(TableChoices.keepingExport(mapping)));
-            columns = TableSurvey.of(files, selection());
-        }
-        if (columns.isEmpty() && !isNew) {
-            return columns;
-        }
+        List<String> given = List.copyOf(choices);
         if (!choices.contains(KEEP + AUTO)) {
             choices.add(LEAVE_OUT + AUTO);
         }
         rings.stream()
                 .filter(ring -> new PatchGroup(ring, 0).seemsExempt())
                 .forEach(ring -> choices.add(KEEP + GROUP + ring));
+        surveyAgain();
+        if (columns.isEmpty() && !isNew) {
+            choices.retainAll(given);
+            return columns;
+        }
+        List<String> hiding = choices.contains(TableChoices.OPTIONAL) ? mappingsThatHideAnExport() : List.of();
+        if (!hiding.isEmpty()) {
+            hiding.forEach(mapping -> choices.add(TableChoices.keepingExport(mapping)));
+            surveyAgain();
+        }
         if (!ColumnChoices.of(selection()).isChosen(Column.Other.RING)) {
-            columns.stream()
-                    .filter(column -> List.of("", ColumnUse.CONFIRM.label()).contains(column.meaning())
-                            && !column.ofExport()
-                            && ColumnChoices.namesPatchGroups(column.heading()))
-                    .findFirst()
-                    .ifPresent(column -> choices.add(RING + "=" + (readsGroups.apply(column) ? column.heading() : "")));
+            chooseGroups(readsGroups, isNew);
         }
-        // These defaults change no column of an export.
-        if (!columns.stream().allMatch(TableSurvey.Found::ofExport)) {
-            columns = TableSurvey.of(files, selection());
-        }
+        ColumnChoices chosen = ColumnChoices.of(selection());
+        boolean namesGiven = ColumnChoices.of(with(choices)).isChosen(Column.Other.NAME);
+        aboutColumns = new ArrayList<>();
+        SetupQuestions.aboutNames(tables, isNew).filter(unused -> !namesGiven).ifPresent(aboutColumns::add);
+        aboutColumns.addAll(SetupQuestions.aboutValues(columns));
         if (isNew && !columns.isEmpty()) {
-            aboutColumns = SetupQuestions.aboutColumns(
-                    columns, ColumnChoices.of(selection()), readsGroups.apply(columns.getFirst()));
+            aboutColumns.addAll(SetupQuestions.aboutColumns(columns, chosen, readsGroups.apply(columns.getFirst())));
         }
         return columns;
+    }
+
+    private void surveyAgain() {
+        TableSurvey survey = TableSurvey.of(files, selection());
+        tables = survey.tables();
+        columns = survey.columns();
+    }
+
+    /// Takes a column such as "Patch group", or else the environments that the user has mapped.
+    private void chooseGroups(Function<TableSurvey.Found, Boolean> readsGroups, boolean isNew) {
+        List<TableSurvey.Found> unread = columns.stream()
+                .filter(column -> List.of("", ColumnUse.CONFIRM.label()).contains(column.meaning()))
+                .toList();
+        Optional<TableSurvey.Found> groups = unread.stream()
+                .filter(column -> !column.ofExport() && ColumnChoices.namesPatchGroups(column.heading()))
+                .findFirst()
+                .or(() -> unread.stream()
+                        .filter(column -> isNew && isEnvironment(column) && readsGroups.apply(column))
+                        .findFirst());
+        groups.ifPresent(column -> {
+            String mapping = RING + "=" + (readsGroups.apply(column) ? column.heading() : "");
+            choices.add(mapping);
+            defaults.add(PlainText.unwrapped(mapping));
+            if (column.ofExport()) {
+                choices.add(TableChoices.keepingExport(mapping));
+            }
+            surveyAgain();
+        });
+    }
+
+    private boolean isEnvironment(TableSurvey.Found column) {
+        return ColumnChoices.of(with(choices)).description(column.heading()).equals(Optional.of(ColumnUse.ENVIRONMENT));
+    }
+
+    /// @param fleet null if the tables cannot be read
+    /// @param guesses the questions whose proposed answers are among the choices
+    TableMapping mapping(@Nullable Fleet fleet, List<ColumnQuestion> guesses) {
+        if (tables.isEmpty()) {
+            return new TableMapping(List.of(), fleet == null ? List.of() : FirstServers.of(fleet), guesses);
+        }
+        TableSelection selection = selection();
+        ValueMeanings values = new ValueMeanings(
+                selection,
+                guesses.stream()
+                        .flatMap(guess -> guess.proposed().stream())
+                        .map(PlainText::unwrapped)
+                        .collect(Collectors.toSet()),
+                omissions(fleet).stream()
+                        .filter(Omission::leftOut)
+                        .map(Omission::choice)
+                        .collect(Collectors.toSet()));
+        RowOutcomes outcomes = new RowOutcomes(doubts, fleet);
+        List<MappedTable> mapped = tables.stream()
+                .map(table -> new MappedTable(table, values, outcomes, defaults))
+                .toList();
+        int rows = tables.stream().mapToInt(SurveyedTable::rowCount).sum();
+        boolean firstRowsSuffice = rows <= SurveyedTable.ROWS_MAX
+                || (outcomes.areAllRead(rows) && mapped.stream().noneMatch(MappedTable::hasDoubtfulValues));
+        if (firstRowsSuffice) {
+            IntStream.range(0, tables.size())
+                    .forEach(i -> tables.get(i).firstRows().forEach(mapped.get(i)::add));
+        } else {
+            TableSurvey.rows(files, selection, (table, row) -> mapped.get(table).add(row));
+        }
+        return new TableMapping(
+                mapped.stream().map(MappedTable::build).toList(),
+                fleet == null ? List.of() : FirstServers.of(fleet),
+                guesses);
     }
 
     /// The meanings that were picked for an earlier upload, as in the console, and have made an export a plain table.
@@ -133,7 +208,8 @@ final class TableReading {
         List<String> others =
                 choices.stream().filter(choice -> !picked.contains(choice)).toList();
         try {
-            List<TableSurvey.Found> before = TableSurvey.of(files, FleetReader.selection(with(others), vendor, live));
+            List<TableSurvey.Found> before = TableSurvey.of(files, FleetReader.selection(with(others), vendor, live))
+                    .columns();
             Set<String> hidden = headingsOfExports(before);
             hidden.removeAll(headingsOfExports(columns));
             return picked.stream()
@@ -158,7 +234,8 @@ final class TableReading {
         columns.stream().filter(column -> column.meaning().equals(RING)).forEach(column -> column.values()
                 .forEach((cell, rows) -> cells.merge(cell, rows, Integer::sum)));
         cells.keySet().removeIf(cell -> selection.group(cell).isPresent());
-        return PatchGroups.of(cells);
+        return PatchGroups.of(
+                cells, columns.stream().anyMatch(column -> column.meaning().equals(RING) && isEnvironment(column)));
     }
 
     /// The most frequent cell of each group, unless that is the name of its ring.
@@ -221,7 +298,7 @@ final class TableReading {
                             columns, open, answers -> stillOpen(fleetFile, answers, open)));
                 }
                 fleet.machines().stream()
-                        .filter(machine -> machine.facts().isProductOpen())
+                        .filter(machine -> machine.facts().lacksProduct())
                         .forEach(machine -> doubts.put(
                                 MACHINE + machine.name(),
                                 Product.SERVER_2022.is(machine.facts().shownProduct())
@@ -268,7 +345,7 @@ final class TableReading {
 
     private static List<String> withOpenProduct(Fleet fleet) {
         return fleet.machines().stream()
-                .filter(machine -> machine.facts().isProductOpen())
+                .filter(machine -> machine.facts().lacksProduct())
                 .map(Machine::name)
                 .toList();
     }
@@ -281,12 +358,13 @@ final class TableReading {
                 : Stream.concat(questions.stream(), aboutPlaces).toList();
     }
 
-    /// A column has one question at a time. Patch groups come first, because their numbers also look like an order.
+    /// A column has one question at a time. Names and values come first, because the other questions depend on them,
+    /// and patch groups, because their numbers also look like an order.
     List<ColumnQuestion> questions() {
         Map<List<String>, ColumnQuestion> byColumn = new LinkedHashMap<>();
         aboutColumns.stream()
-                .filter(question -> question.topic() == ColumnQuestion.Topic.PATCH_GROUPS)
-                .forEach(question -> byColumn.put(question.headings(), question));
+                .filter(question -> ASKED_FIRST.contains(question.topic()))
+                .forEach(question -> byColumn.putIfAbsent(question.headings(), question));
         Stream.concat(questions.stream(), aboutColumns.stream())
                 .forEach(question -> byColumn.merge(question.headings(), question, TableReading::askedFirst));
         return Stream.concat(byColumn.values().stream(), aboutProducts.stream()).toList();

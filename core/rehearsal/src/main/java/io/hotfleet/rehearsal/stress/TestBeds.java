@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal.stress;
 import io.hotfleet.assessment.Assessment;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Assumptions.Span;
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -66,7 +67,8 @@ final class TestBeds {
         List<TestBed> beds = new ArrayList<>();
         fleet.clusters()
                 .forEach(cluster -> beds.add(bed(cluster.name(), TestBed.Kind.CLUSTER, cluster.nodes(), List.of())));
-        ServingGroups.of(topology)
+        ServingGroups.of(topology).stream()
+                .filter(group -> !GroupNames.isOfDoubtfulCluster(group.name()))
                 .forEach(group -> beds.add(
                         bed(group.name(), kind(group.spec()), group.spec().machines(), List.of())));
         return beds;

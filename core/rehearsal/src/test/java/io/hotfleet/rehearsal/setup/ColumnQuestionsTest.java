@@ -96,14 +96,14 @@ class ColumnQuestionsTest {
         Startreihenfolge | 10~20~last | order=Startreihenfolge
         Wave | Wave 1~Wave 2 | order=Wave
         Wait for | ~srv-1~srv-2 | order=Wait for
-            Can reboot | yes~no | state=Can reboot
+            Can reboot | yes~no | leaveOut=cell=Can reboot: no
             Patched by | IT~Vendor | leaveOut=cell=Patched by: Vendor
             Sequence,Window | 1,Sat 22:00-04:00~2,Sat 22:00-03:00 | order=Sequence
             Priority | 1~2~2 | ignore=Priority
-        operational_status | Operational~Non-Operational | state=operational_status
-        Statut | En production~En stock | state=Statut
-        Phase | Active~Active~Zombie | state=Phase
-        In service | Yes~No | state=In service
+        operational_status | Operational~Non-Operational | leaveOut=cell=operational_status: Non-Operational
+        Statut | En production~En stock | leaveOut=cell=Statut: En stock
+        Phase | Active~Active~Zombie | keep=cell=Phase: Zombie
+        In service | Yes~No | leaveOut=cell=In service: No
         Notes | Payroll~Intranet~Powered off | leaveOut=cell=Notes: Powered off
         Cluster / HA Pair | SQL farm~SQL farm~- | neverTogether=Cluster / HA Pair
         Side | Active~Passive | neverTogether=Side
@@ -241,10 +241,18 @@ class ColumnQuestionsTest {
 
         assertThat(questions(table).getFirst().example()).isEqualTo("\"Non-Operational\" (srv-302)");
         assertThat(answered(table).machines()).hasSize(300);
-        assertThat(read(
-                                table("operational_status", "Ready~DR Standby~Operational"),
-                                live,
-                                "keep=cell=operational_status: DR Standby")
+        Fleet later = read(table("operational_status", "Non-Operational~DR Standby~Operational"), live);
+        assertThat(later.machines()).map(Machine::name).containsExactly("srv-2", "srv-3");
+        assertThat(open(later))
+                .flatMap(ColumnQuestion::proposed)
+                .containsExactly("keep=cell=operational_status: DR Standby");
+    }
+
+    @Test
+    void aColumnThatTheUserMapsAsStatesLeavesOutEveryUnknownWord() {
+        String table = table("operational_status", "Ready~DR Standby~Operational");
+
+        assertThat(read(table, Policy.DEFAULT, "state=operational_status", "keep=cell=operational_status: DR Standby")
                         .machines())
                 .map(Machine::name)
                 .containsExactly("srv-2", "srv-3");
@@ -316,7 +324,7 @@ class ColumnQuestionsTest {
             Wait for | ~srv-1 and san-7 | order=Wait for | san-7" (srv-2)
             Wait for,Cluster | ,sql~srv-1,sql | order=Wait for | "srv-1" (srv-2)
             Notes | Payroll~Intranet | clusterNotes=Notes | keeps no servers apart
-            Lifecycle | Live~Sunset | leaveOut=auto | --keep 'cell=Lifecycle: STATE'
+            Lifecycle | Live~Sunset | leaveOut=auto | --value 'Lifecycle: Sunset=keep'
             """)
     void whatAnAnswerLeavesOpenIsReported(String headings, String rows, String answer, String warning) {
         assertThat(read(table(headings, rows), Policy.DEFAULT, answer).conflicts())

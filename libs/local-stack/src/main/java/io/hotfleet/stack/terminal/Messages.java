@@ -1,5 +1,7 @@
 package io.hotfleet.stack.terminal;
 
+import java.util.List;
+
 /// What is said on standard error, one line each: standard output belongs to reports.
 ///
 /// On a terminal the last line of progress is overwritten by what follows.
@@ -14,6 +16,14 @@ public final class Messages {
         if (!muted) {
             clear();
             System.err.println("hotfleet: " + text.strip().replaceAll("\\s*\\R\\s*", " "));
+        }
+    }
+
+    /// Prints the lines of a table as they are.
+    public static synchronized void printTable(List<String> lines) {
+        if (!muted) {
+            clear();
+            lines.forEach(System.err::println);
         }
     }
 

@@ -1,0 +1,173 @@
+package io.hotfleet.cli.command;
+
+import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.apply.SetupProposal;
+import io.hotfleet.domain.apply.SetupProposal.Omission;
+import io.hotfleet.domain.apply.TableMapping;
+import io.hotfleet.domain.apply.TableMapping.Origin;
+import io.hotfleet.domain.apply.TableMapping.Outcome;
+import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableAnswers;
+import io.hotfleet.domain.message.SetupText;
+import io.hotfleet.inventory.table.Column;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/// Everything that a set-up still lacks or doubts, and the options that settle it. What only the user knows is a
+/// placeholder in capitals, which the next run refuses unless it is replaced.
+@NullMarked
+final class OpenPoints {
+    private static final int VALUES_SHOWN_MAX = 30;
+    private static final String SYSTEM = "SYSTEM";
+    private static final String WINDOW = "WINDOW";
+
+    private final SetupProposal proposal;
+    private final int rowsMax;
+    private final List<String> lines = new ArrayList<>();
+    private final Set<String> options = new LinkedHashSet<>();
+    private final Set<String> placeholders = new LinkedHashSet<>();
+
+    /// @param hasWindow whether the command has one for the servers without
+    /// @param rowsMax how many doubtful rows to list
+    OpenPoints(SetupProposal proposal, boolean hasWindow, int rowsMax) {
+        this.proposal = proposal;
+        this.rowsMax = rowsMax;
+        proposal.questions().forEach(question -> lines.add("question: " + question.withOptions()));
+        List<TableMapping.Table> tables = proposal.mapping().tables();
+        tables.forEach(table -> table.columns().forEach(this::addValues));
+        addRows();
+        if (!hasWindow) {
+            addWindow();
+        }
+    }
+
+    List<String> lines() {
+        return lines;
+    }
+
+    List<String> options() {
+        return List.copyOf(options);
+    }
+
+    /// What to write in place of the placeholders; empty if the options have none.
+    String legend() {
+        return placeholders.isEmpty() ? "" : ", with " + String.join(" and ", placeholders) + ",";
+    }
+
+    private void addValues(TableMapping.Column column) {
+        List<TableMapping.Value> unknown = column.values().stream()
+                .filter(value -> value.doubtful() && value.origin() == Origin.NONE)
+                .toList();
+        if (unknown.isEmpty()) {
+            return;
+        }
+        boolean ofEnvironments = column.meaning().equals(ColumnUse.ENVIRONMENT.label());
+        List<TableMapping.Value> shown = unknown.subList(0, Math.min(unknown.size(), VALUES_SHOWN_MAX));
+        List<String> answers = shown.stream()
+                .map(value -> TableAnswers.option(
+                        TableAnswers.value(column.heading(), value.text(), likelyMeaning(column, value.text()))))
+                .toList();
+        String values = shown.stream()
+                .map(value -> "\"%s\" (%d)".formatted(value.text(), value.rows()))
+                .collect(Collectors.joining(", ", "", shown.size() < unknown.size() ? ", …" : ""));
+        String advice = ofEnvironments ? "; for test servers, add " + String.join(" ", answers) : "";
+        lines.add("not understood under \"%s\": %s%s".formatted(column.heading(), values, advice));
+        if (!ofEnvironments) {
+            options.addAll(answers);
+        }
+    }
+
+    private String likelyMeaning(TableMapping.Column column, String cell) {
+        if (column.meaning().equals(ColumnUse.ENVIRONMENT.label())) {
+            return TableAnswers.TEST;
+        }
+        if (column.meaning().equals(Column.Other.WINDOW.label())) {
+            return window();
+        }
+        // Only a text without a year or a hint at Windows is likely to be another system.
+        if (column.meaning().equals(Column.PRODUCT.label())
+                && cell.toLowerCase(Locale.ROOT).matches("(?s).*(win|microsoft|server|w2k|20[0-9]{2}).*|[0-9.]+")) {
+            placeholders.add("a name such as \"Windows Server 2019\" or leave-out for " + SYSTEM);
+            return SYSTEM;
+        }
+        return TableAnswers.LEAVE_OUT;
+    }
+
+    private String window() {
+        placeholders.add("times such as \"saturday 22:00-04:00\" for " + WINDOW);
+        return WINDOW;
+    }
+
+    /// The rows that no answer about a value would settle.
+    private void addRows() {
+        Set<String> byValue = proposal.mapping().tables().stream()
+                .flatMap(table -> table.rows().stream())
+                .filter(row -> row.outcome() == Outcome.DOUBTFUL && hasUnknownValue(row))
+                .map(TableMapping.Row::machine)
+                .collect(Collectors.toSet());
+        boolean allShownByValue = proposal.mapping().tables().stream()
+                .flatMap(table -> table.rows().stream())
+                .filter(row -> row.outcome() == Outcome.DOUBTFUL)
+                .allMatch(row -> byValue.contains(row.machine()));
+        List<Omission> doubts = proposal.doubts().stream()
+                .filter(row -> byValue.isEmpty() || !(allShownByValue || byValue.contains(row.subject())))
+                .toList();
+        List<Omission> unreadable =
+                doubts.stream().filter(row -> !row.lacksProduct()).toList();
+        unreadable.stream().limit(rowsMax).forEach(row -> lines.add(String.valueOf(row.doubt())));
+        if (unreadable.size() > rowsMax) {
+            lines.add("and %d more, which --all lists".formatted(unreadable.size() - rowsMax));
+        }
+        List<String> withoutSystem = doubts.stream()
+                .filter(row -> row.lacksProduct() && !row.lacksEdition())
+                .map(Omission::subject)
+                .toList();
+        if (!withoutSystem.isEmpty()) {
+            lines.add(
+                    "no column shows the Windows version of %s; map one with --column product=HEADING, add a column OS with cells such as \"Windows Server 2025\", or pass an export of Active Directory as well"
+                            .formatted(ChangeWords.names(withoutSystem, rowsMax)));
+        }
+        if (!proposal.withoutEdition().isEmpty()) {
+            lines.add(SetupText.EDITION_2022_OPEN.of() + ": " + ChangeWords.names(proposal.withoutEdition()));
+        }
+        boolean othersRemain = proposal.machines() > withoutSystem.size();
+        if (!doubts.isEmpty() && (othersRemain || !byValue.isEmpty())) {
+            options.add("--leave-out-doubtful");
+        }
+    }
+
+    private boolean hasUnknownValue(TableMapping.Row row) {
+        return proposal.mapping().tables().stream()
+                .flatMap(table -> table.columns().stream())
+                .filter(column -> !column.meaning().equals(ColumnUse.ENVIRONMENT.label()))
+                .flatMap(column -> column.values().stream())
+                .filter(value -> value.origin() == Origin.NONE)
+                .anyMatch(value ->
+                        row.doubtfulCells().stream().map(row.cells()::get).anyMatch(value.text()::equals));
+    }
+
+    private void addWindow() {
+        boolean mayBeInTables = proposal.mapping().tables().stream()
+                        .flatMap(table -> table.columns().stream())
+                        .anyMatch(column -> column.meaning().startsWith(Column.Other.WINDOW.label()))
+                || proposal.questions().stream().anyMatch(question -> question.topic() == ColumnQuestion.Topic.WINDOW);
+        if (proposal.withoutWindow() > 0) {
+            int more =
+                    proposal.withoutWindow() - proposal.serversWithoutWindow().size();
+            lines.add("--window is missing, and the tables have none for "
+                    + String.join(", ", proposal.serversWithoutWindow()) + (more > 0 ? " and " + more + " more" : ""));
+            options.add("--window " + window());
+        } else if (proposal.machines() == 0
+                && !mayBeInTables
+                && !proposal.mapping().tables().isEmpty()) {
+            lines.add("--window is missing, and no column is read as a window");
+            options.add("--window " + window());
+        }
+    }
+}

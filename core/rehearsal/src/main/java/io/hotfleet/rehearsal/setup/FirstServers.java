@@ -1,0 +1,55 @@
+package io.hotfleet.rehearsal.setup;
+
+import io.hotfleet.domain.apply.TableMapping.Server;
+import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
+import java.util.List;
+import java.util.Objects;
+
+/// The first machines of a fleet, as the mapping shows them.
+final class FirstServers {
+    private static final int SERVERS_MAX = 5;
+
+    private FirstServers() {}
+
+    static List<Server> of(Fleet fleet) {
+        Policy policy = fleet.policy();
+        return fleet.machines().stream()
+                .limit(SERVERS_MAX)
+                .map(machine -> new Server(
+                        machine.name(),
+                        system(machine.facts()),
+                        group(policy, machine),
+                        machine.window() == null ? "" : machine.window().text(),
+                        Objects.toString(machine.cluster(), ""),
+                        host(policy, machine)))
+                .toList();
+    }
+
+    private static String system(Facts facts) {
+        if (facts.shownProduct().equals(Facts.UNKNOWN)) {
+            return facts.lacksProduct() ? "" : ValueMeanings.SERVER_2016_OR_LATER;
+        }
+        return ValueMeanings.system(facts.product(), facts.edition());
+    }
+
+    private static String group(Policy policy, Machine machine) {
+        return policy.rings().stream()
+                .filter(ring -> ring.assigned() != null && ring.assigned().contains(machine.name()))
+                .map(ring -> Objects.toString(ring.name(), ""))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String host(Policy policy, Machine machine) {
+        return policy.allPlacements().stream()
+                .filter(place -> place.kind() == Placement.Kind.RUNS_ON
+                        && place.machines().contains(machine.name()))
+                .map(Placement::name)
+                .findFirst()
+                .orElse("");
+    }
+}

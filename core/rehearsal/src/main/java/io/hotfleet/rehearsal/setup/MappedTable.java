@@ -1,0 +1,244 @@
+package io.hotfleet.rehearsal.setup;
+
+import io.hotfleet.domain.apply.TableMapping;
+import io.hotfleet.domain.apply.TableMapping.Origin;
+import io.hotfleet.domain.apply.TableMapping.Outcome;
+import io.hotfleet.domain.apply.TableMapping.Value;
+import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableAnswers;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.SetupText;
+import io.hotfleet.inventory.document.Cells.Line;
+import io.hotfleet.inventory.reader.SurveyedTable;
+import io.hotfleet.inventory.reader.SurveyedTable.Meaning;
+import io.hotfleet.inventory.table.StateCells;
+import io.hotfleet.rehearsal.setup.ValueMeanings.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the mapping of one table from its survey and from what the reading has made of its rows.
+final class MappedTable {
+    private static final int EXAMPLES = 3;
+    private static final int CELL_CHARS_MAX = 200;
+
+    /// The order in which rows are shown.
+    private enum Urgency {
+        DOUBTFUL_ROW,
+        DOUBTFUL_VALUE,
+        LEFT_OUT,
+        READ
+    }
+
+    private record Judged(
+            SurveyedTable.Row row,
+            Outcome outcome,
+            @Nullable Message reason) {}
+
+    private final SurveyedTable table;
+    private final RowOutcomes outcomes;
+    private final List<Meaning> meanings = new ArrayList<>();
+
+    /// For the columns whose values are listed, by their cell.
+    private final Map<Integer, Map<String, Value>> values = new HashMap<>();
+
+    private final Map<Urgency, List<Judged>> rows = new EnumMap<>(Urgency.class);
+    private int groups = -1;
+    private int doubtfulRows;
+    private int leftOutRows;
+
+    /// @param defaults the choices that the set-up makes by a column's heading
+    MappedTable(SurveyedTable table, ValueMeanings known, RowOutcomes outcomes, Set<String> defaults) {
+        this.table = table;
+        this.outcomes = outcomes;
+        for (int index = 0; index < table.width(); index++) {
+            Meaning meaning = meaning(index, known, defaults);
+            meanings.add(meaning);
+            Optional<Kind> kind = Kind.of(meaning.label());
+            if (kind.isPresent()) {
+                Map<String, Value> listed = new LinkedHashMap<>();
+                for (String cell : table.values(index).keySet()) {
+                    listed.put(cell, known.of(kind.get(), table, index, cell));
+                }
+                values.put(index, listed);
+                groups = kind.get() == Kind.GROUP || kind.get() == Kind.ENVIRONMENT ? index : groups;
+            }
+        }
+    }
+
+    private Meaning meaning(int index, ValueMeanings known, Set<String> defaults) {
+        Meaning found = table.meaning(index);
+        if (found.label().isEmpty()) {
+            return asStates(index, known).orElse(found);
+        }
+        String choice = TableAnswers.column(table.heading(index), found.label());
+        boolean guessed = known.guessed().contains(choice)
+                || known.guessed().contains(ColumnUse.CONFIRM.of(table.heading(index)))
+                || table.values(index).keySet().stream()
+                        .map(cell -> TableAnswers.value(table.heading(index), cell, TableAnswers.KEEP_APART))
+                        .anyMatch(known.guessed()::contains);
+        Origin unasked = defaults.contains(choice) ? Origin.KNOWN : found.origin();
+        boolean unread =
+                Set.of(ColumnUse.IGNORE.label(), ColumnUse.CONFIRM.label()).contains(found.label());
+        return new Meaning(unread ? "" : found.label(), guessed ? Origin.GUESS : unasked);
+    }
+
+    /// A column is one of states if its cells keep rows or leave them out.
+    private Optional<Meaning> asStates(int index, ValueMeanings known) {
+        return table.values(index).keySet().stream()
+                .map(cell -> known.of(Kind.STATE, table, index, cell))
+                .filter(value -> value.meaning().equals(TableAnswers.LEAVE_OUT)
+                        || value.origin() == Origin.USER
+                        || value.origin() == Origin.GUESS)
+                .findFirst()
+                .map(value -> new Meaning(ColumnUse.STATE.label(), value.origin()));
+    }
+
+    boolean hasDoubtfulValues() {
+        return values.values().stream()
+                .flatMap(column -> column.values().stream())
+                .anyMatch(Value::doubtful);
+    }
+
+    void add(SurveyedTable.Row row) {
+        Judged judged = judge(row);
+        Urgency urgency =
+                switch (judged.outcome()) {
+                    case DOUBTFUL -> Urgency.DOUBTFUL_ROW;
+                    case LEFT_OUT -> Urgency.LEFT_OUT;
+                    case READ -> doubtfulCells(row.line()).isEmpty() ? Urgency.READ : Urgency.DOUBTFUL_VALUE;
+                };
+        doubtfulRows += judged.outcome() == Outcome.DOUBTFUL ? 1 : 0;
+        leftOutRows += judged.outcome() == Outcome.LEFT_OUT ? 1 : 0;
+        List<Judged> alike = rows.computeIfAbsent(urgency, unused -> new ArrayList<>());
+        if (alike.size() < SurveyedTable.ROWS_MAX) {
+            alike.add(judged);
+        }
+    }
+
+    private Judged judge(SurveyedTable.Row row) {
+        Line line = row.line();
+        for (int index : values.keySet()) {
+            Value value = value(index, line);
+            // A clone that is switched off has the name of a machine that stays in the fleet.
+            if (value != null
+                    && value.meaning().equals(TableAnswers.LEAVE_OUT)
+                    && StateCells.isOutOfService(value.text())) {
+                String cell = StateCells.shown(table.heading(index), value.text());
+                return new Judged(row, Outcome.LEFT_OUT, SetupText.CELL_LEFT_OUT.of(cell));
+            }
+        }
+        Optional<Message> doubt = outcomes.doubt(row.machine(), line.cell(groups));
+        if (doubt.isPresent()) {
+            values.keySet().forEach(index -> doubtIfNotUnderstood(index, line));
+            return new Judged(row, Outcome.DOUBTFUL, doubt.get());
+        }
+        return outcomes.omission(row.machine())
+                .map(reason -> new Judged(row, Outcome.LEFT_OUT, reason))
+                .orElseGet(() -> new Judged(row, Outcome.READ, null));
+    }
+
+    private void doubtIfNotUnderstood(int index, Line line) {
+        Value value = value(index, line);
+        if (value == null || meanings.get(index).label().equals(ColumnUse.STATE.label())) {
+            return;
+        }
+        boolean isNewGroup =
+                index == groups && outcomes.doubtAboutGroup(value.text()).isPresent();
+        if (value.meaning().isEmpty() || isNewGroup) {
+            values.getOrDefault(index, new HashMap<>())
+                    .put(value.text(), new Value(value.text(), value.rows(), "", Origin.NONE, true));
+        }
+    }
+
+    private @Nullable Value value(int index, Line line) {
+        return values.getOrDefault(index, Map.of()).get(line.cell(index));
+    }
+
+    private List<Integer> doubtfulCells(Line line) {
+        List<Integer> doubtful = new ArrayList<>(0);
+        for (int index : values.keySet()) {
+            Value value = value(index, line);
+            if (value != null && value.doubtful()) {
+                doubtful.add(index);
+            }
+        }
+        return doubtful;
+    }
+
+    /// Call it after the last row.
+    TableMapping.Table build() {
+        return new TableMapping.Table(
+                table.name(),
+                table.headerRow(),
+                table.top().stream()
+                        .map(line ->
+                                new TableMapping.Row(line.number(), cells(line), "", Outcome.READ, null, List.of()))
+                        .toList(),
+                IntStream.range(0, table.width()).mapToObj(this::column).toList(),
+                table.rowCount(),
+                doubtfulRows,
+                leftOutRows,
+                rows.values().stream()
+                        .flatMap(List::stream)
+                        .limit(SurveyedTable.ROWS_MAX)
+                        .map(this::row)
+                        .toList());
+    }
+
+    private TableMapping.Column column(int index) {
+        Meaning meaning = meanings.get(index);
+        List<Value> listed = values.getOrDefault(index, Map.of()).values().stream()
+                .map(value -> value.meaning().isEmpty() && !value.doubtful() ? asRead(meaning, value) : value)
+                .sorted(Comparator.comparing(value -> !value.doubtful()))
+                .toList();
+        return new TableMapping.Column(
+                table.heading(index),
+                meaning.label(),
+                meaning.origin(),
+                table.values(index).keySet().stream()
+                        .limit(EXAMPLES)
+                        .map(MappedTable::shortened)
+                        .toList(),
+                listed,
+                Kind.of(meaning.label())
+                        .map(kind -> ValueMeanings.offered(kind, listed))
+                        .orElse(List.of()));
+    }
+
+    /// A value that says too little alone, but whose rows were read: a remark among states, or a window that other
+    /// columns complete.
+    private static Value asRead(Meaning column, Value value) {
+        boolean ofStates = column.label().equals(ColumnUse.STATE.label());
+        return new Value(value.text(), value.rows(), ofStates ? TableAnswers.KEEP : value.text(), Origin.KNOWN, false);
+    }
+
+    private TableMapping.Row row(Judged judged) {
+        Line line = judged.row().line();
+        return new TableMapping.Row(
+                line.number(),
+                cells(line),
+                shortened(judged.row().machine()),
+                judged.outcome(),
+                judged.reason(),
+                doubtfulCells(line).stream().sorted().toList());
+    }
+
+    private List<String> cells(Line line) {
+        return IntStream.range(0, table.width())
+                .mapToObj(index -> shortened(line.cell(index)))
+                .toList();
+    }
+
+    private static String shortened(String cell) {
+        return cell.length() <= CELL_CHARS_MAX ? cell : cell.substring(0, CELL_CHARS_MAX);
+    }
+}
