@@ -338,6 +338,46 @@ calls:
   - {call: node-simulator GET /api/v1/scenarios, since: 7}
   - {call: node-simulator DELETE /api/v1/scenarios/compat-listed, since: 7}
 
+  # ---- hosts and guests, the stress test of a live fleet, and forecasts; the only guests of host-1 are both controllers
+  - call: patch-service PUT /api/v1/fleets/compat-hosts
+    since: 8
+    body: {strategy: HOTPATCH, clock: {at: 2025-02-11T19:00:00Z, factor: 0}, policy: {failureGate: {number: 0, auto: true}}}
+  - call: patch-service PUT /api/v1/fleets/compat-hosts/machines
+    since: 8
+    body:
+      - {machine: host-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: host-2, product: windows-server-2025, kb: KB5050009}
+      - {machine: dc-1, product: windows-server-2025, kb: KB5050009, roles: [domain-controller]}
+      - {machine: dc-2, product: windows-server-2025, kb: KB5050009, roles: [domain-controller]}
+      - {machine: web-1, product: windows-server-2025, kb: KB5050009}
+  - call: patch-service PUT /api/v1/fleets/compat-hosts/machines/host-1/agent/guests
+    since: 8
+    body: {vms: [{name: dc-1, running: true, clustered: false}, {name: Second, computerName: dc-2, running: true, clustered: false}]}
+  - {call: patch-service PUT /api/v1/fleets/compat-hosts/machines/host-2/agent/guests, since: 8, body: {vms: [{name: web-1, running: true, clustered: false}]}}
+  - {call: patch-service GET /api/v1/fleets/compat-hosts/machines/host-1/placement, since: 8, until: {/body/guests/1: '*'}}
+  - {call: patch-service POST /api/v1/fleets/compat-hosts/machine-edits, since: 8, body: {machines: [dc-1, dc-2], placements: RECORD}}
+  - {call: patch-service POST /api/v1/fleets/compat-hosts/machine-edits, note: dismiss, since: 8, body: {machines: [web-1], placements: DISMISS}}
+  - {call: patch-service GET /api/v1/fleets/compat-hosts/machines/dc-1/placement, since: 8}
+  - {call: patch-service GET /api/v1/fleets/compat-hosts/host-risks, since: 8}
+  - call: node-simulator POST /api/v1/fleets/compat-hosts/stress-tests
+    since: 8
+    ignore: ['/body/subjects[]/failure/', '/body/subjects[]/faultyUpdate/', '/body/subjects[]/picture/', '/body/notes[]']
+  - run: stress --fleet compat-hosts --json - -q
+    since: 8
+    ignore: ['/body/subjects[]/failure/', '/body/subjects[]/faultyUpdate/', '/body/subjects[]/picture/', '/body/notes[]']
+  - {run: machine list compat-hosts --lacks KB5051987 --json, since: 8, ignore: ['/body/items[]/gates']}
+  - {run: hold add compat-hosts migration --machine web-1 --reason migration --let-rings-continue --json, since: 8}
+  - {call: patch-service DELETE /api/v1/fleets/compat-hosts, since: 8}
+  # The fields of a forecast depend on today's date.
+  - call: node-simulator POST /api/v1/forecasts/year
+    since: 8
+    ignore: [/body/]
+    files: {fleet.yaml: "fleet: compat\nservers: [{name: a, kb: KB5048667}]\n"}
+  - call: node-simulator POST /api/v1/forecasts/month
+    since: 8
+    ignore: [/body/]
+    files: {fleet.yaml: "fleet: compat\nservers: [{name: a, kb: KB5048667}]\n"}
+
   # ---- node-simulator
   - {call: node-simulator PUT /api/v1/fleets/compat, body: {seed: 11, from: 2025-07-09T02:00:00Z, nodes: [{names: 'web-[1-3]', kb: KB5062553}]}}
   - {call: node-simulator PUT /api/v1/fleets/compat, note: another body, body: {nodes: [{names: other}]}}

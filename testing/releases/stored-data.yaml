@@ -775,6 +775,70 @@ write:
   - {call: node-simulator GET /api/v1/scenarios/hosted, since: 7, until: {/body/finished: true}}
   - {call: patch-service PUT /api/v1/fleets/acknowledged/clock, since: 6, body: {factor: 0}}
 
+  # reported guests: each host carries one domain controller, and one host is in its restart; web-1's placement is dismissed
+  - {call: patch-service PUT /api/v1/fleets/guests, since: 8, body: {strategy: CUMULATIVE, clock: {at: 2025-02-11T19:00:00Z, factor: 0}, policy: {failureGate: {number: 0, auto: true}}}}
+  - {call: patch-service PUT /api/v1/fleets/guests/holds/setup, since: 8, body: {reason: setup}}
+  - call: patch-service PUT /api/v1/fleets/guests/machines
+    since: 8
+    body:
+      - {machine: host-1, product: windows-server-2025, kb: KB5050009, roles: [hyper-v]}
+      - {machine: host-2, product: windows-server-2025, kb: KB5050009, roles: [hyper-v]}
+      - {machine: dc-1, product: windows-server-2025, kb: KB5051987, roles: [domain-controller]}
+      - {machine: dc-2, product: windows-server-2025, kb: KB5051987, roles: [domain-controller]}
+      - {machine: web-1, product: windows-server-2025, kb: KB5051987}
+  - call: patch-service PUT /api/v1/fleets/guests/machines/host-1/agent/guests
+    since: 8
+    body:
+      vms:
+        - {name: First controller, computerName: dc-1, running: true, clustered: false}
+        - {name: web-1, running: true, clustered: false}
+        - {name: appliance, hardwareId: 4C4C4544-0001-4000-8000-000000000009, running: false, clustered: false}
+  - {call: patch-service PUT /api/v1/fleets/guests/machines/host-2/agent/guests, since: 8, body: {vms: [{name: dc-2, running: true, clustered: false}]}}
+  - {call: patch-service GET /api/v1/fleets/guests/machines/web-1/placement, since: 8, until: {/body/hosts/0/name: host-1}}
+  - {call: patch-service POST /api/v1/fleets/guests/machine-edits, since: 8, body: {machines: [web-1], placements: DISMISS}}
+  - {call: patch-service DELETE /api/v1/fleets/guests/holds/setup, since: 8}
+  - {call: patch-service PUT /api/v1/fleets/guests/clock, since: 8, body: {factor: 60}}
+  - {call: patch-service GET /api/v1/fleets/guests/changes, since: 8, until: {/body/items/0: '*'}, keep: {host: /body/items/0/machine}}
+  - {call: patch-service PUT /api/v1/fleets/guests/clock, since: 8, body: {factor: 0}}
+  - {call: patch-service POST /api/v1/fleets/guests/reports, since: 8, body: '[{"machine": "${host}", "seq": 1, "outcome": "OFFLINE"}]'}
+
+  # one group with the controllers of two domains, of which one has its command
+  - {call: patch-service PUT /api/v1/fleets/domains, since: 8, body: {strategy: CUMULATIVE, clock: {at: 2025-02-11T19:00:00Z, factor: 0}}}
+  - {call: patch-service PUT /api/v1/fleets/domains/holds/setup, since: 8, body: {reason: setup}}
+  - call: patch-service PUT /api/v1/fleets/domains/machines
+    since: 8
+    body:
+      - {machine: dc-1.contoso.example, product: windows-server-2025, kb: KB5050009, roles: [domain-controller]}
+      - {machine: dc-2.contoso.example, product: windows-server-2025, kb: KB5050009, roles: [domain-controller]}
+      - {machine: dc-3.fabrikam.example, product: windows-server-2025, kb: KB5050009, roles: [domain-controller]}
+  - call: patch-service PUT /api/v1/fleets/domains/groups
+    since: 8
+    body: [{group: domain-controllers, kind: domain-controllers, machines: [dc-1.contoso.example, dc-2.contoso.example, dc-3.fabrikam.example]}]
+  - {call: patch-service DELETE /api/v1/fleets/domains/holds/setup, since: 8}
+  - {call: patch-service PUT /api/v1/fleets/domains/clock, since: 8, body: {factor: 60}}
+  - {call: patch-service GET /api/v1/fleets/domains/changes, since: 8, until: {/body/items/0: '*'}}
+  - {call: patch-service PUT /api/v1/fleets/domains/clock, since: 8, body: {factor: 0}}
+
+  # a paused fleet from a table, with answers about names, hosts, sites, states and remarks, and a hold that lets rings continue
+  - run: apply mapped.yaml mapped.csv
+    since: 8
+    files:
+      mapped.yaml: |
+        fleet: mapped
+        policy: {allowOutages: [domain-controllers]}
+        tables:
+          columns: [name=Asset, runsOn=Carrier, site=Building, state=Lifecycle, partnerNotes=Remarks, ignore=Cluster]
+          keep: ["cell=Lifecycle: Standby"]
+          leaveOut: [machine=lab-1]
+      mapped.csv: |
+        Asset,OS,Maintenance window,Carrier,Building,Lifecycle,Remarks,Cluster
+        host-1,Windows Server 2025,Su 22:00-04:00 UTC,,North,In service,,
+        fs-1,Windows Server 2025,Sa 22:00-04:00 UTC,host-1,North,In service,Partner of fs-2,Finance
+        fs-2,Windows Server 2025,Sa 22:00-04:00 UTC,,South,Standby,Partner of fs-1,Finance
+        lab-1,Windows Server 2025,Sa 22:00-04:00 UTC,,South,In service,,
+        old-1,Windows Server 2025,Sa 22:00-04:00 UTC,,South,Mothballed,,
+  - {call: patch-service PUT /api/v1/fleets/mapped/holds/migration, since: 8, body: {machine: fs-2, reason: migration, letRingsContinue: true}}
+
   # node-simulator: nodes with faults of their own
   - call: node-simulator PUT /api/v1/fleets/troubled
     since: 5
@@ -977,6 +1041,17 @@ check:
   - {call: node-simulator GET /api/v1/scenarios/hosted, since: 7}
   - {call: node-simulator GET /api/v1/fleets/hosted/nodes/sql-1/timeline, since: 7}
   - {call: patch-service GET /api/v1/fleets/hosted/clusters/sql, since: 7}
+
+  - {call: patch-service GET /api/v1/fleets/guests/machines/host-1/placement, since: 8}
+  - {call: patch-service GET /api/v1/fleets/guests/machines/dc-2/placement, since: 8}
+  - {call: patch-service GET /api/v1/fleets/guests/machines/web-1/placement, since: 8}
+  - {call: patch-service GET /api/v1/fleets/guests/changes, since: 8}
+  - {call: patch-service GET /api/v1/fleets/domains/groups, since: 8}
+  - {call: patch-service GET /api/v1/fleets/domains/changes, since: 8}
+  - {call: patch-service GET /api/v1/fleets/mapped/policy, since: 8}
+  - {call: patch-service GET /api/v1/fleets/mapped/groups, since: 8, ignore: ['/body/items[]/down']}
+  - {call: patch-service GET /api/v1/fleets/mapped/holds, since: 8}
+  - {call: patch-service GET /api/v1/fleets/mapped/machines/fs-1/placement, since: 8}
 
   - {call: 'node-simulator GET /api/v1/fleets/faulty/nodes/test-1?at=2025-02-11T18:30:00Z', since: 5}
   - {call: 'node-simulator GET /api/v1/fleets/faulty/nodes/web-2?at=2025-02-11T18:30:00Z', since: 5}

@@ -93,6 +93,9 @@ class StoredDataTest {
         if (release.format() >= 7) {
             new DerivedFleets(client).finish();
         }
+        if (release.format() >= 8) {
+            new HostedFleets(client).finish();
+        }
         finishRollouts(client);
         assertThat(STACK.home().resolve("log/licensing-service.log")).content().contains("\"service\":\"renamed\"");
         assertThat(STACK.run("audit", "verify").exitCode()).isZero();

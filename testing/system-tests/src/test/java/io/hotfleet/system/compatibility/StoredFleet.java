@@ -32,13 +32,25 @@ record StoredFleet(Client client, String name) {
         return carryOutCommands("action", () -> assertRolloutIs(state));
     }
 
+    /// Finishes February's rollout, and fails if two machines have a command to restart at once.
+    ///
+    /// @return the machine of each command
+    List<String> carryOutCommandsOneAtATime() {
+        return carryOutCommands("machine", ".*", () -> assertRolloutIs("FINISHED"));
+    }
+
     /// @return this field of each command that was carried out
     List<String> carryOutCommands(String field, ThrowingRunnable until) {
+        return carryOutCommands(field, CLUSTER_NODE, until);
+    }
+
+    /// @param partners a pattern for the names of the machines that take turns
+    private List<String> carryOutCommands(String field, String partners, ThrowingRunnable until) {
         Map<Long, String> done = new LinkedHashMap<>();
         startClock();
         eventually(() -> {
             JsonNode commands = items("/changes");
-            requireSafe(commands);
+            requireSafe(commands, partners);
             for (JsonNode command : commands) {
                 done.put(command.path("id").asLong(), command.path(field).asText());
                 report(command, FIRST_SEQUENCE_NUMBER + done.size());
@@ -117,13 +129,13 @@ record StoredFleet(Client client, String name) {
     }
 
     /// Throws no `AssertionError`, which the wait would take for "not yet".
-    private static void requireSafe(JsonNode commands) {
+    private static void requireSafe(JsonNode commands, String partners) {
         if (commands.valueStream()
                         .filter(command -> command.path("restart").asBoolean()
-                                && command.path("machine").asText().matches(CLUSTER_NODE))
+                                && command.path("machine").asText().matches(partners))
                         .count()
                 > 1) {
-            throw new IllegalStateException("Two nodes of one cluster have a command to restart: " + commands);
+            throw new IllegalStateException("Two partners have a command to restart: " + commands);
         }
     }
 }
