@@ -8,6 +8,7 @@ import io.hotfleet.access.Role;
 import io.hotfleet.access.Verdict;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.OfferedAction;
+import java.net.URI;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,8 @@ class OfferedCommandsTest {
         String[] arguments = action.command().substring("hotfleet ".length()).split(" ", -1);
         assertThat(CommandLineFactory.create().parseArgs(arguments).hasSubcommand())
                 .isTrue();
-        assertThat(Operations.of("patch-service").verdict(action.method(), action.path(), viewer))
+        assertThat(Operations.of("patch-service")
+                        .verdict(action.method(), URI.create(action.path()).getPath(), viewer))
                 .isEqualTo(action.method().equals("GET") ? Verdict.ADMITTED : Verdict.FORBIDDEN);
     }
 }

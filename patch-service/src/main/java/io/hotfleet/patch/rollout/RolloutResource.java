@@ -37,6 +37,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -225,7 +226,10 @@ class RolloutResource {
         if (http.queryParam("machine").contains("")) {
             throw ProblemException.invalid("machine", "must not be empty; omit it to accept all machines");
         }
-        return steer(target, new RolloutAction.ForMachines(ActionKind.ACCEPT, machine));
+        // A problem's action lists its machines in one parameter.
+        List<String> names =
+                machine.stream().flatMap(list -> Stream.of(list.split(",", -1))).toList();
+        return steer(target, new RolloutAction.ForMachines(ActionKind.ACCEPT, names));
     }
 
     @POST

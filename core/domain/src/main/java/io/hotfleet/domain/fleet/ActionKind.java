@@ -4,6 +4,7 @@ import io.hotfleet.domain.message.ActionText;
 import io.hotfleet.domain.message.ClaimText;
 import io.hotfleet.domain.message.EmergencyText;
 import io.hotfleet.domain.message.ExposureText;
+import io.hotfleet.domain.message.HostText;
 import io.hotfleet.domain.message.MessageCode;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -117,6 +118,13 @@ public enum ActionKind {
             "rollout accept {fleet} {rollout}",
             "POST rollouts/{rollout}/accept",
             "rollouts/{rollout}/accept"),
+    /// An acceptance of guests whose command is overdue.
+    RELEASE_HOSTS(
+            HostText.LABEL_RELEASE_HOSTS,
+            HostText.WHEN_RELEASE_HOSTS,
+            "rollout accept {fleet} {rollout} --machine {machines}",
+            "POST rollouts/{rollout}/accept?machine={machines}",
+            "rollouts/{rollout}/accept?machine={machines}"),
     SKIP(
             ActionText.LABEL_SKIP,
             ActionText.WHEN_SKIP,

@@ -11,6 +11,23 @@ public enum HostText implements MessageCode {
     HOST_IS_DOWN("the host of {0} is down", "der Host von {0} ist offline"),
     GUEST_NOT_BACK("{0} is not back from its host's restart", "{0} ist vom Neustart seines Hosts nicht zurück"),
     GUEST_IS_UPDATED("its guest {0} is being updated", "sein Gast {0} wird gerade aktualisiert"),
+    GUEST_OVERRUNS(
+            "its guest {0} is still being updated, and takes longer than expected",
+            "sein Gast {0} wird noch aktualisiert und braucht länger als erwartet"),
+    TITLE_GUEST_OVERDUE(
+            "{0} {0|guest delays its host|guests delay their hosts}",
+            "{0} {0|Gast hält seinen Host|Gäste halten ihre Hosts} auf"),
+    CAUSE_GUEST_OVERDUE(
+            "The update takes longer than expected. The agent is still at work, so the host does not restart.",
+            "Das Update dauert länger als erwartet. Der Agent arbeitet noch, deshalb startet der Host nicht neu."),
+    DO_AWAIT_GUEST(
+            "Check the machine, and wait if it makes progress.",
+            "Prüfen Sie den Computer, und warten Sie, wenn er vorankommt."),
+    LABEL_RELEASE_HOSTS("Let the host restart", "Host neu starten lassen"),
+    WHEN_RELEASE_HOSTS(
+            "To let the host restart and interrupt the update, accept the guest",
+            "Damit der Host neu startet und das Update unterbricht, akzeptieren Sie den Gast"),
+    HOSTS_WAIT("{0} {1|waits|wait} for it", "{0} {1|wartet|warten} auf ihn"),
     GUEST_STOPPED("the host of {0} reports it as stopped", "der Host von {0} meldet ihn als angehalten"),
     GUEST_LACKS_WITNESS(
             "the witness of {0} is not online, and its node {1} runs on this host",

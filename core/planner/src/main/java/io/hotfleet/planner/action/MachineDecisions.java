@@ -1,5 +1,6 @@
 package io.hotfleet.planner.action;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
@@ -88,7 +89,16 @@ public record MachineDecisions(LiveContext in, UnitReader reader, Rollout rollou
                                 || hasFailed(unit, member)
                                 || unit.hasUnacceptedCrash(member)),
                 Mark.Ruling.ACCEPTED);
-        return mark(among(members, MachineDecisions::hasFailed), Mark.Ruling.TOLERATED) || accepted || excused;
+        boolean tolerated = mark(among(members, MachineDecisions::hasFailed), Mark.Ruling.TOLERATED);
+        return acceptOverruns(members) || tolerated || accepted || excused;
+    }
+
+    /// Lets the hosts of those guests go ahead whose command is overdue.
+    private boolean acceptOverruns(List<Member> members) {
+        Mark accepted = new Mark.Event(Mark.Kind.OVERRUN_ACCEPTED, null, reader.minute(), false);
+        return change(
+                among(members, (unit, member) -> reader.overrunSince(unit.facts(), member) != Minutes.NEVER),
+                node -> node.with(node.marks().with(accepted)));
     }
 
     boolean skip(List<Member> members) {

@@ -54,6 +54,8 @@ public sealed interface Mark
         STARTED,
         /// A guest has taken the slot for its open command at this time, which was later than the command's.
         SLOT_TAKEN,
+        /// An operator has accepted that a guest's command is overdue, so its host no longer waits for it.
+        OVERRUN_ACCEPTED,
         /// The machine gave its last command back.
         DEFERRED,
         /// The update source offers a [#SUCCESSOR] in place of the update.

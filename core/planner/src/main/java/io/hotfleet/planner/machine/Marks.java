@@ -51,6 +51,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
     /// The events that say nothing about a machine's health.
     private static final long HARMLESS = bit(Kind.DEFERRED)
             | bit(Kind.SLOT_TAKEN)
+            | bit(Kind.OVERRUN_ACCEPTED)
             | bit(Kind.SUPERSEDED)
             | bit(Kind.SUCCESSOR)
             | bit(Kind.MISSED_WINDOW)
@@ -407,6 +408,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                             OUTSIDE_CLUSTER,
                             STARTED,
                             SLOT_TAKEN,
+                            OVERRUN_ACCEPTED,
                             DEFERRED,
                             ABANDONED,
                             OVERDUE,
@@ -478,6 +480,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
     public Marks withoutCommand() {
         return without(Kind.STARTED)
                 .without(Kind.SLOT_TAKEN)
+                .without(Kind.OVERRUN_ACCEPTED)
                 .without(Kind.OVERDUE)
                 .without(Kind.DEFERRED)
                 .without(mark -> mark instanceof Mark.LostCommand);

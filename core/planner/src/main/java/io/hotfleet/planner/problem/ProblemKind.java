@@ -43,6 +43,7 @@ public enum ProblemKind {
     DEADLINE_NEAR(ProblemText.TITLE_DEADLINE_NEAR, "deadline"),
     APPROVAL(ProblemText.TITLE_APPROVAL, "approval"),
     HOST_HELD(HostText.TITLE_HOST_HELD, "hold"),
+    GUEST_OVERDUE(HostText.TITLE_GUEST_OVERDUE, "hold"),
     CLUSTER_CLAIMED(ClaimText.TITLE_CLUSTER_CLAIMED, "hold"),
     PRODUCT_CLAIMED(ClaimText.TITLE_PRODUCT_CLAIMED, "hold"),
     MONTH_MISSING(ProblemText.TITLE_MONTH_MISSING, "hold"),

@@ -144,6 +144,7 @@ public final class Problems {
                         || rollout.isCurrent(reader.plan(), reader.minute()))
                 .toList();
         ExposureProblems exposed = new ExposureProblems(reader, rollouts);
+        OverdueGuests overdue = new OverdueGuests(reader, rollouts);
         UpdateSelector ahead = WithoutRings.selector(reader.in().selector(reader.gates()), false);
 
         for (UnitReader.Facts facts : units) {
@@ -162,6 +163,11 @@ public final class Problems {
                 List<Problem> found =
                         own.all(!neverSeen.contains(member.number()), () -> obstacle(ahead, facts, reader.in()));
                 own.spared(rollouts).ifPresent(found::add);
+                overdue.of(facts, member, lacking).ifPresent(problem -> {
+                    // It says more than that the command has no result yet.
+                    found.removeIf(other -> other.id().equals(WaitCode.NODE_REPORT.name()));
+                    found.add(problem);
+                });
                 for (Problem problem : exposed.of(facts, member)) {
                     found.removeIf(other ->
                             other.kind() == problem.kind() && other.id().equals(problem.id()));

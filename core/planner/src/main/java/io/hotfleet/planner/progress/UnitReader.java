@@ -10,6 +10,7 @@ import io.hotfleet.planner.machine.OtherLedger;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.restart.RestartFence;
+import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.Expedite;
@@ -214,6 +215,18 @@ public record UnitReader(LiveView in, RolloutGates gates) {
             case DEFERRED -> facts.snapshot().state().due();
             default -> Minutes.NEVER;
         };
+    }
+
+    /// See [io.hotfleet.planner.restart.HostRules#overrunSince]. NEVER for a machine that is no guest.
+    public long overrunSince(Facts unit, Member member) {
+        if (unit.snapshot().state().open() == null
+                || in.topology().dependencies().hosts().hostsOf(member.number()).isEmpty()) {
+            return Minutes.NEVER;
+        }
+        return RestartRules.alone(
+                        plan().definition(), unit.restraints(), in.patience().grace())
+                .hosts()
+                .overrunSince(unit.snapshot(), member.number(), minute());
     }
 
     public long minute() {

@@ -52,7 +52,8 @@ record Availability(RestartRules rules) {
     ///
     /// @param expected 0 if it is unknown
     /// @param overdue NEVER if only a report or the return of the slot ends it
-    record Work(long expected, long overdue) {}
+    /// @param isUnderWay whether its agent is alive and has begun, so that it is awaited even when it is overdue
+    record Work(long expected, long overdue, boolean isUnderWay) {}
 
     /// Everything that keeps the machine from serving; empty if it serves.
     List<Fact> of(UnitSnapshot unit, int machine, long minute) {
@@ -135,8 +136,11 @@ record Availability(RestartRules rules) {
         if (open != null && open.restart() && open.machine() == node.machine()) {
             long expected = open.expectedEnd(rules.fleet().assumptions());
             // A machine that stays down is absent, so a cluster goes on with the nodes that do not depend on it.
-            if (node.online() || minute < expected) {
-                long again = node.online() ? Minutes.NEVER : expected;
+            long absentFrom = node.marks().has(Mark.Kind.SILENT)
+                    ? expected
+                    : work(unit, node, open).overdue();
+            if (node.online() || minute < absentFrom) {
+                long again = node.online() ? Minutes.NEVER : absentFrom;
                 return new Fact(Absence.RESTARTING, WaitText.IS_RESTARTING.of(), again, expected);
             }
         }
@@ -191,16 +195,29 @@ record Availability(RestartRules rules) {
         }
         Command open = unit.state().open();
         if (open != null && open.machine() == machine) {
-            Mark.Event slotTaken = marks.first(Mark.Kind.SLOT_TAKEN);
-            long delay = slotTaken == null ? 0 : Math.max(0, slotTaken.at() - open.at());
-            long expected = open.expectedEnd(rules.fleet().assumptions()) + delay;
-            return new Work(expected, expected + rules.graceMinutes());
+            return work(unit, unit.node(machine), open);
         }
         // Without a command, an agent has its slot only because a check has failed.
         return slotOf(unit, machine)
                 .filter(slot -> !slot.holder().equals(RestartSlot.AGENT))
-                .map(slot -> new Work(0, Minutes.NEVER))
+                .map(slot -> new Work(0, Minutes.NEVER, true))
                 .orElse(null);
+    }
+
+    private Work work(UnitSnapshot unit, Node node, Command open) {
+        Marks marks = node.marks();
+        Mark.Event slotTaken = marks.first(Mark.Kind.SLOT_TAKEN);
+        long delay = slotTaken == null ? 0 : Math.max(0, slotTaken.at() - open.at());
+        long expected = open.expectedEnd(rules.fleet().assumptions()) + delay;
+        Mark.Event failedCheck = marks.failedCheck();
+        boolean hasBegun =
+                marks.has(Mark.Kind.STARTED) || slotOf(unit, node.machine()).isPresent();
+        boolean onlyRepeatsCheck = failedCheck != null && failedCheck.at() >= open.at();
+        boolean isAwaited = hasBegun && !onlyRepeatsCheck && !marks.has(Mark.Kind.OVERRUN_ACCEPTED);
+        // After a slow installation, the restart still gets its time.
+        Mark.Event signedOff = isAwaited ? marks.first(Mark.Kind.DOWN) : null;
+        long end = signedOff == null ? expected : Math.max(expected, signedOff.at());
+        return new Work(expected, end + rules.graceMinutes(), isAwaited && node.online() && !isSilent(node.machine()));
     }
 
     /// Whether a guest may be serving. One whose agent has failed is off only if its host does not contradict that.

@@ -86,9 +86,19 @@ public record HostRules(RestartRules rules) {
             return Refusal.turn(HostText.GUEST_NOT_BACK.of(name), Minutes.NEVER, 0);
         }
         Availability.Work work = rules.availability().workOf(unit, guest.machine());
-        return work != null && minute < work.overdue()
-                ? Refusal.turn(HostText.GUEST_IS_UPDATED.of(name), work.overdue(), work.expected())
-                : null;
+        if (work == null) {
+            return null;
+        }
+        if (minute < work.overdue()) {
+            return Refusal.turn(HostText.GUEST_IS_UPDATED.of(name), work.overdue(), work.expected());
+        }
+        return work.isUnderWay() ? Refusal.turn(HostText.GUEST_OVERRUNS.of(name), Minutes.NEVER, 0) : null;
+    }
+
+    /// Since when the guest's command has been overdue, while its hosts still wait for it; NEVER if it is not.
+    public long overrunSince(UnitSnapshot unit, int guest, long minute) {
+        Availability.Work work = rules.availability().workOf(unit, guest);
+        return work != null && work.isUnderWay() && work.overdue() <= minute ? work.overdue() : Minutes.NEVER;
     }
 
     /// Why two machines of one request may not go down together; empty if no host keeps them apart.

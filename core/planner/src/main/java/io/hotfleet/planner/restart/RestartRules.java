@@ -29,7 +29,11 @@ public record RestartRules(
         long graceMinutes) {
     /// For units that are considered without their related machines.
     public static RestartRules alone(FleetDefinition fleet, Restraints restraints) {
-        return new RestartRules(fleet, restraints, RelatedMachines.none(), Set.of(), Set.of(), 0);
+        return alone(fleet, restraints, 0);
+    }
+
+    public static RestartRules alone(FleetDefinition fleet, Restraints restraints, long graceMinutes) {
+        return new RestartRules(fleet, restraints, RelatedMachines.none(), Set.of(), Set.of(), graceMinutes);
     }
 
     /// Why the machine may not go down; null if it may.

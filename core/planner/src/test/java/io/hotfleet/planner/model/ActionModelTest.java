@@ -225,6 +225,7 @@ class ActionModelTest {
             case CANCEL_EXPEDITE -> steering.cancelExpedite();
             case DISMISS -> steering.dismiss(action.names().get("finding"));
             case ACCEPT -> steering.accept(List.of());
+            case RELEASE_HOSTS -> steering.accept(machines);
             case SKIP -> steering.skip(machines);
             case OFFER -> steering.offer(machines);
             case RESUME, RESTART -> steering.resume();

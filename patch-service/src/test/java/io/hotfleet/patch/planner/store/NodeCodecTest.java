@@ -47,6 +47,7 @@ class NodeCodecTest extends LiveTest {
         PAUSED 8 false -
         WITH_HOST 23 true RETURNING 1736881200000 false 7
         SLOT_TAKEN 21 false -
+        OVERRUN_ACCEPTED 22 false -
         CLAIM_TURN 90 false KB2
         RETURNED_WITHOUT 8 false KB2
         OUTAGE 8 false KB2
@@ -116,6 +117,7 @@ class NodeCodecTest extends LiveTest {
                     new Event(Kind.PAUSED, null, 8, false),
                     new HostOutage(HostOutage.Phase.RETURNING, 23, 1_736_881_200_000L, true, false, 7),
                     new Event(Kind.SLOT_TAKEN, null, 21, false),
+                    new Event(Kind.OVERRUN_ACCEPTED, null, 22, false),
                     new Mark.ClaimTurn("KB2", 90),
                     new Event(Kind.RETURNED_WITHOUT, "KB2", 8, false),
                     new Event(Kind.OUTAGE, "KB2", 8, false),
