@@ -1,5 +1,6 @@
 package io.hotfleet.planner.progress;
 
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
@@ -158,9 +159,11 @@ record Blame(UnitProgress unit, Member member) {
                         .isPresent();
     }
 
+    /// Another installer's slot permits a restart, so with one, such a host does not get its hotpatch either.
     private boolean isHeldHost() {
-        return unit.reader().in().topology().dependencies().hosts().isHeld(member.number())
-                && unit.needsRestart(member);
+        LiveView in = unit.reader().in();
+        return in.topology().dependencies().hosts().isHeld(member.number())
+                && (in.policy().installer() == Policy.Installer.EXTERNAL || unit.needsRestart(member));
     }
 
     private boolean isAuto() {

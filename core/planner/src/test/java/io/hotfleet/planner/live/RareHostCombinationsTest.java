@@ -3,13 +3,14 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.machine.NodeReport.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Combinations of hosts and guests that only one in thousands of random histories has.
-class RareHostCombinationsTest extends FleetStory {
+class RareHostCombinationsTest extends HostStory {
     private static final String RESTART = " " + BASELINE + " restart";
 
     @Test
@@ -67,11 +68,19 @@ class RareHostCombinationsTest extends FleetStory {
         assertThat(open()).containsExactly("app-1" + RESTART);
     }
 
-    private void lists(String host, String... guests) {
-        fleet.reportGuests(
-                number(host),
-                Stream.of(guests)
-                        .map(name -> new ReportedVm(name, null, null, true, false, false))
-                        .toList());
+    @Test
+    void aHeldHostDelaysNoLaterRingInAHotpatchMonthOfAnotherInstaller() {
+        create(AUTO, EXTERNAL, "'rings': [{'machines': ['hv-*'], 'pilot': false}, {'sharePercent': 100}]");
+        roles = List.of("hyper-v");
+        servers("hv", 2);
+        roles = List.of();
+        cluster("sql", 3);
+        place("hv-1", "sql-1", "sql-2");
+        settle();
+        report("hv-2", Outcome.INSTALLED, HOTPATCH, null);
+        settle();
+
+        assertThat(slot("hv-1", "cau")).isEqualTo("HOST_HELD");
+        assertThat(slot("sql-3", "cau")).isEqualTo("GRANTED");
     }
 }
