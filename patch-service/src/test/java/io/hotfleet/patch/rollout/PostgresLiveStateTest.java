@@ -18,8 +18,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The contract of all live stores on PostgreSQL, and the model test's histories over REST. `-Dseed=17,25` runs
 /// those histories, and `-Dhotfleet.all-seeds` runs 300.
@@ -53,18 +53,24 @@ class PostgresLiveStateTest extends LiveStateContract {
         traceOfBoth(seed);
     }
 
+    /// A seed's history changes with the generator, so this takes the first one that has the event.
     @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
-            a partner restarts after the slot of a retired machine has ended | 224 | remove c1-4
-            the reported build shows what a removed baseline has left        | 289 | uninstalled; build
-            a policy ends the need for approvals                             | 214 | approvalRequired=true
-            a file lacks a ring whose window was made elsewhere              | 110 | the file is refused
-            """)
-    void aRareHistoryGivesTheSameCommandsAsInMemory(String name, long seed, String event) {
-        assertThat(traceOfBoth(seed)).as(name).anyMatch(line -> line.contains(event));
+    @ValueSource(
+            strings = {
+                "has waited for the slot of a retired machine",
+                "loses its baseline",
+                "approvals are no longer required",
+                "the file is refused"
+            })
+    void aRareHistoryGivesTheSameCommandsAsInMemory(String event) {
+        traceOfBoth(LongStream.range(0, 5_000)
+                .filter(seed -> History.of(seed).trace(MemoryFleetUnderTest::hurrying).stream()
+                        .anyMatch(line -> line.contains(event)))
+                .findFirst()
+                .orElseThrow());
     }
 
-    private List<String> traceOfBoth(long seed) {
+    private void traceOfBoth(long seed) {
         History history = History.of(seed);
 
         List<String> expected = history.trace(MemoryFleetUnderTest::hurrying);
@@ -75,7 +81,6 @@ class PostgresLiveStateTest extends LiveStateContract {
                 .as(() -> "the first line that differs; in memory:%n%s%non PostgreSQL:%n%s"
                         .formatted(around(expected, first), around(stored, first)))
                 .isEqualTo(-1);
-        return stored;
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -24,9 +24,11 @@ import io.hotfleet.patch.testing.MovableClock;
 import io.hotfleet.patch.testing.SpecBodies;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.Reason;
+import io.hotfleet.planner.model.FleetUnderTest.StepVerdict;
 import io.hotfleet.planner.model.FleetUnderTest;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.FleetDeclaration;
@@ -150,8 +152,16 @@ final class RestFleetUnderTest implements FleetUnderTest {
                         "vms",
                         vms.stream()
                                 .map(vm ->
-                                        Map.of("name", vm.name(), "running", vm.running(), "clustered", vm.clustered()))
+                                        Map.of("name", vm.name(), "running", vm.running(), "clustered", vm.clustered(), "autoStart", !vm.staysOff()))
                                 .toList()));
+    }
+
+    @Override
+    public void dismissGuest(int guest, int host) {
+        Api.post(
+                        driver.path("/machine-edits"),
+                        Map.of("machines", List.of(name(guest)), "placements", "DISMISS", "host", name(host)))
+                .ok();
     }
 
     @Override
@@ -309,6 +319,20 @@ final class RestFleetUnderTest implements FleetUnderTest {
                             .obstacle()
                             .code();
                 }));
+    }
+
+    @Override
+    public StepVerdict requestStep(int machine, AgentStep step) {
+        Api.Answer answer = Api.put(
+                driver.path("/slots/" + name(machine) + "?step=" + step),
+                Map.of("holder", "agent", "seconds", LEASE.toSeconds()));
+        assertThat(answer.status()).isIn(200, 409);
+        if (answer.status() == 200) {
+            return StepVerdict.GRANTED;
+        }
+        return answer.body().get("type").asText().endsWith(":command-withdrawn")
+                ? StepVerdict.WITHDRAWN
+                : StepVerdict.REFUSED;
     }
 
     @Override

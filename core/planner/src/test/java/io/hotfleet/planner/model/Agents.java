@@ -3,11 +3,14 @@ package io.hotfleet.planner.model;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Node;
-import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RestartCause;
+import io.hotfleet.planner.model.FleetUnderTest.StepVerdict;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.stream.Stream;
 record Agents(World world, Oracle oracle) {
     private static final int HOTPATCH_MINUTES = 3;
     private static final int RESTART_MINUTES = 12;
+    private static final int DOWNLOAD_MINUTES = 8;
 
     /// @param decided whether a round has run since the last event
     void begin(Command command, boolean decided) {
@@ -42,12 +46,62 @@ record Agents(World world, Oracle oracle) {
         } else {
             world.log(machine, "begins", command);
             machine.work = work;
-            if (machine.agent == Machine.Agent.PROGRESS) {
+            // An agent of 0.7.0 states no steps.
+            if (machine.agent == Machine.Agent.WINDOWS && machine.number % 3 != 0) {
+                beginDownload(machine, decided);
+            } else if (machine.agent == Machine.Agent.PROGRESS) {
                 send(machine, command, Outcome.PROGRESS, command.kb(), "installing");
             } else if (machine.agent == Machine.Agent.SILENT && command.restart()) {
                 signOff(machine);
             }
         }
+    }
+
+    private void beginDownload(Machine machine, boolean decided) {
+        StepVerdict result = requestStep(machine, AgentStep.DOWNLOAD);
+        Violation.check(!decided || result != StepVerdict.WITHDRAWN, "no command is withdrawn at once", machine);
+        if (result == StepVerdict.GRANTED) {
+            machine.isDownloading = true;
+            machine.work = machine.work.endingAt(world.now + DOWNLOAD_MINUTES);
+        }
+    }
+
+    private void beginInstaller(Machine machine) {
+        heartbeats();
+        machine.isDownloading = false;
+        Machine.Work work = machine.work;
+        if (requestStep(machine, AgentStep.APPLY) == StepVerdict.GRANTED) {
+            machine.work = work(work.command(), work.action(), work.update());
+        }
+    }
+
+    /// Without the permission, the agent returns its command.
+    private StepVerdict requestStep(Machine machine, AgentStep step) {
+        Command command = machine.work.command();
+        StepVerdict result = world.fleet.requestStep(machine.number, step);
+        world.log("  step", step, "of", machine, "is", result);
+        oracle.checkStep(machine, result);
+        if (result != StepVerdict.GRANTED) {
+            machine.work = null;
+            machine.holdsSlot = false;
+            world.fleet.releaseSlot(machine.number);
+        }
+        if (result == StepVerdict.REFUSED) {
+            defer(machine, command, "no slot");
+        } else if (result == StepVerdict.WITHDRAWN) {
+            new StopOracle(world).checkHarmless(machine, () -> reportWithdrawal(machine, command));
+        }
+        return result;
+    }
+
+    private void reportWithdrawal(Machine machine, Command command) {
+        machine.lastSeen = world.now;
+        long at = world.now - machine.clockBehind;
+        NodeReport deferral = new NodeReport(
+                machine.number, ++machine.seq, at, command.id(), command.kb(), Outcome.DEFERRED, null, 0, 0, 0, null);
+        machine.lastReport = deferral.restated(
+                command.id(), Outcome.DEFERRED, "withdrawn", new ReportMeaning(ReportMeaning.ReportCode.WITHDRAWN, null, null));
+        world.fleet.report(machine.lastReport, true);
     }
 
     /// Under a slot, another tool removes an undone hotpatch, installs the newest update, or only restarts the machine.
@@ -121,7 +175,8 @@ record Agents(World world, Oracle oracle) {
 
     private void notOffered(Machine machine, Command command) {
         machine.lastDeferral = Minutes.NEVER;
-        machine.irregular = true;
+        machine.irregular.begin();
+        machine.superseded.begin();
         machine.failing = null;
         List<String> offered = world.vendor.offeredTo(machine).stream()
                 .map(update -> update.kb)
@@ -134,6 +189,10 @@ record Agents(World world, Oracle oracle) {
     }
 
     void finish(Machine machine) {
+        if (machine.isDownloading) {
+            beginInstaller(machine);
+            return;
+        }
         Machine.Work work = machine.work;
         Command command = work.command();
         boolean installs = command != null && !command.isForOthers() && work.action() == Command.Action.INSTALL;
@@ -171,14 +230,14 @@ record Agents(World world, Oracle oracle) {
             send(machine, command, world.others.finish(machine, command), command.kb(), null);
         } else if (machine.unbootable && machine.overdue && machine.agent != Machine.Agent.OLD) {
             world.log(machine, "is restored from its backup");
-            machine.irregular = true;
+            machine.irregular.begin();
             statePresent(machine);
         } else if (machine.unbootable
                 || (installs && work.update().fails)
                 || (command != null && machine.failuresAhead > 0)) {
             machine.failuresAhead = Math.max(0, machine.failuresAhead - 1);
             machine.failedRemovals += work.action() == Command.Action.UNINSTALL ? 1 : 0;
-            machine.irregular = true;
+            machine.irregular.begin();
             if (work.action() == Command.Action.INSTALL) {
                 machine.failed.add(work.update());
                 machine.failing = work.update();
@@ -217,9 +276,9 @@ record Agents(World world, Oracle oracle) {
 
         machine.failed.remove(update);
         if (command == null) {
-            machine.irregular = true;
+            machine.irregular.begin();
         } else {
-            machine.lastSuccess = world.now;
+            machine.succeeded(world.now);
         }
         send(machine, command, update.isHotpatch() ? Outcome.INSTALLED : Outcome.RESTARTED, update.kb, null);
     }
@@ -231,10 +290,13 @@ record Agents(World world, Oracle oracle) {
         if (left == null) {
             if (command != null) {
                 machine.refusedRemoval = true;
-                machine.irregular = true;
+                machine.irregular.begin();
                 send(machine, command, Outcome.FAILED, removed.kb, "not removable; it is part of the image");
             }
             return;
+        }
+        if (removed.equals(removed.baseline)) {
+            world.log(machine, "loses its baseline");
         }
         machine.lost = machine.lost == null && !removed.isHotpatch() ? removed : machine.lost;
         machine.everLost |= machine.lost != null;
@@ -301,7 +363,7 @@ record Agents(World world, Oracle oracle) {
         world.installers.moved(machine, null);
         machine.installedAt = 0;
         machine.aboutToCrash = false;
-        machine.irregular = true;
+        machine.irregular.begin();
     }
 
     void statePresent(Machine machine) {
@@ -316,7 +378,7 @@ record Agents(World world, Oracle oracle) {
     void setVbs(Machine machine, boolean stopped) {
         world.log("VBS", stopped ? "stops on" : "runs on", machine);
         machine.vbsStopped = stopped;
-        machine.irregular = true;
+        machine.irregular.begin();
         send(machine, null, Outcome.PROGRESS, null, "reporting");
     }
 

@@ -39,7 +39,7 @@ final class Backups {
                 world.log(machine, "carries out", command, "after the backup");
                 machine.moveTo(world.vendor.find(command.kb()));
                 machine.installedAt = 0;
-                machine.irregular = true;
+                machine.irregular.begin();
                 stale.add(machine);
             }
         }

@@ -43,7 +43,7 @@ record ChangingFacts(Simulation simulation, World world, Dice dice) {
                                 one -> one.has.isOlder()
                                         && one.isIdle()
                                         && one.evidence.isEmpty()
-                                        && !one.irregular
+                                        && !one.irregular.hasEverApplied()
                                         && !hasCommand(one)
                                         && !world.backups.holds(one))
                         .ifPresent(this::upgrade);
@@ -57,11 +57,11 @@ record ChangingFacts(Simulation simulation, World world, Dice dice) {
     }
 
     private void leaveForAWhile(Machine node) {
-        world.partners(node).forEach(partner -> world.unit(partner).forEach(one -> one.troubled = true));
+        world.partners(node).forEach(partner -> world.unit(partner).forEach(one -> one.troubled.begin()));
         world.machines.stream()
                 .filter(one -> ChosenRings.firsts(world, one).contains(node)
                         || world.claimedNodes(one).contains(node))
-                .forEach(one -> one.troubled = true);
+                .forEach(one -> one.troubled.begin());
         simulation.agents.setOutsideCluster(node, true);
         simulation.step();
         simulation.step();
@@ -108,7 +108,7 @@ record ChangingFacts(Simulation simulation, World world, Dice dice) {
         machine.moveTo(world.vendor.newest().baseline);
         machine.snapshot = machine.has;
         machine.installedAt = 0;
-        machine.irregular = true;
+        machine.irregular.begin();
         machine.aboutToCrash = false;
         machine.skipped.clear();
         world.log(machine, "is upgraded to", machine.has);

@@ -77,7 +77,7 @@ final class CumulativeChoices {
                 || own.underAutoGate()
                 || world.policy.hasAutoGate()
                 || machine.ring == 0
-                || machine.lastDeferral > 0
+                || machine.lastDeferral >= update.appears
                 || world.fixes
                         .covering(machine, List.of(update.rollout))
                         .findAny()
@@ -85,11 +85,11 @@ final class CumulativeChoices {
             return;
         }
         for (Machine pilot : world.ring(0)) {
-            boolean isExcused = pilot.waived
+            boolean isExcused = pilot.waived.covers(update)
                     || !pilot.failed.isEmpty()
-                    || pilot.lastDeferral > 0
+                    || pilot.lastDeferral > pilot.lastSuccess
                     || pilot.placedAt >= own.at()
-                    || (world.holdsLetRingsContinue && !world.isPilot(pilot) && pilot.troubled);
+                    || (world.holdsLetRingsContinue && !world.isPilot(pilot) && pilot.held.covers(update));
             Violation.check(
                     isExcused || !own.equals(chosen.get(pilot)),
                     "a chosen cumulative update goes to its pilots first",
@@ -136,7 +136,7 @@ final class CumulativeChoices {
                                     machine,
                                     choice,
                                     (earlier, now) -> earlier.update().equals(update) ? earlier : now);
-                            machine.irregular = true;
+                            machine.irregular.begin();
                         }
                     }
                 });

@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -93,6 +94,11 @@ record Event(Kind kind, long seed) {
         boolean isBasic() {
             return compareTo(WAKE_ALL) <= 0;
         }
+
+        /// Those of them that neither leave a command waiting, nor need a fault to have an effect.
+        boolean isCalm() {
+            return isBasic() && !Set.of(PASS, SWITCH_ON, LIFT, RESUME).contains(this);
+        }
     }
 
     void happen(Simulation simulation) {
@@ -135,7 +141,7 @@ record Event(Kind kind, long seed) {
             case WAKE_ALL -> simulation.checkNothingSleeps();
             case OUTAGE -> simulation.outage(dice.of(1, 15, 200));
             case SWITCH_OFF ->
-                machine.apply(one -> !one.off && (one.work == null || one.agent != Machine.Agent.SILENT))
+                machine.apply(one -> !one.off && !one.isDownloading && (one.work == null || one.agent != Machine.Agent.SILENT))
                         .ifPresent(one -> agents.switchOff(one, dice.oneIn(2)));
             case SWITCH_ON -> machine.apply(one -> one.off).ifPresent(agents::switchOn);
             case RESTART ->

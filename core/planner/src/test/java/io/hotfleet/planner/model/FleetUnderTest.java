@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.policy.FleetDefinition;
@@ -47,6 +48,12 @@ public interface FleetUnderTest {
         OFFER
     }
 
+    enum StepVerdict {
+        GRANTED,
+        REFUSED,
+        WITHDRAWN
+    }
+
     record Heartbeat(int machine, int seq) {}
 
     /// Runs in one transaction, under the fleet's lock.
@@ -70,6 +77,9 @@ public interface FleetUnderTest {
     void reportFacts(int machine, Membership.Reported facts);
 
     void reportGuests(int host, List<ReportedVm> vms);
+
+    /// Ignores what this host reports about the guest.
+    void dismissGuest(int guest, int host);
 
     void remove(int machine);
 
@@ -133,6 +143,9 @@ public interface FleetUnderTest {
 
     /// Returns why the slot is refused, or nothing if it is granted for [#LEASE].
     Optional<WaitCode> requestSlot(int machine, String holder);
+
+    /// Renews an agent's slot for the next step of its command.
+    StepVerdict requestStep(int machine, AgentStep step);
 
     void releaseSlot(int machine);
 

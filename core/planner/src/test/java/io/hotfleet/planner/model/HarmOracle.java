@@ -60,7 +60,7 @@ record HarmOracle(World world) {
         checkFailures(machine, update);
     }
 
-    private boolean exceedsLimit(Update update, Predicate<Machine> unhealthy) {
+    boolean exceedsLimit(Update update, Predicate<Machine> unhealthy) {
         Predicate<Machine> counts = unhealthy.and(machine -> !machine.skippedAt.containsKey(update.skippedAs));
         FailureGate gate = world.policy.failureGate();
         if (!world.policy.hasAutoGate()) {
@@ -195,7 +195,7 @@ record HarmOracle(World world) {
                         || one.at() <= machine.skippedAt.get(one.update().skippedAs));
     }
 
-    private static boolean isHarmed(Machine machine, Update update) {
+    static boolean isHarmed(Machine machine, Update update) {
         return machine.evidence.stream()
                 .anyMatch(one -> one.certain()
                         && (one.strong() || one.sign().onlyHolds())

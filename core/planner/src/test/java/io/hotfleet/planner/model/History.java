@@ -2,28 +2,43 @@ package io.hotfleet.planner.model;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// A random fleet and a sequence of events, both determined by a seed.
 public final class History {
     private static final int EVENTS = 40;
-    private static final int MONITORED_ONE_IN = 6;
-    private static final int WITH_OTHERS_ONE_IN = 5;
-    private static final int UNATTENDED_ONE_IN = 7;
-    private static final int WITH_CONTROLLERS_ONE_IN = 3;
-    private static final int REINSTALLED_ONE_IN = 4;
-    private static final int UNDONE_BY_KB_ONE_IN = 11;
-    private static final int EMERGENCY_ONE_IN = 13;
+    private static final int CALM_PERCENT = 40;
+    private static final int CALM_EVENTS = 30;
 
-    private static final int MALFUNCTIONS_ONE_IN = 3;
-    private static final int CHOICES_ONE_IN = 4;
-    private static final int HELD_MONTH_ONE_IN = 7;
-    private static final int BY_CVE_ONE_IN = 5;
-    private static final int CHANGING_FACTS_ONE_IN = 7;
+    /// What a history has beside its events. Each feature is drawn on its own, so that any two can meet.
+    private enum Feature {
+        HOLDS_LET_RINGS_CONTINUE(2),
+        EMERGENCY(13),
+        MONITORING(6),
+        OTHER_UPDATES(5),
+        REPORTED_CONTROLLERS(3),
+        OTHER_INSTALLER(4),
+        EXPEDITES_BY_CVE(5),
+        CHANGING_FACTS(7),
+        MALFUNCTIONS(3),
+        CUMULATIVE_CHOICES(4),
+        UNDO_BY_KB(11),
+        HELD_MONTH(7),
+        UNATTENDED_MONTH(7);
+
+        private final int oneIn;
+
+        Feature(int oneIn) {
+            this.oneIn = oneIn;
+        }
+    }
 
     private final long seed;
+    private final Set<Feature> features;
     private final List<Event> events;
 
     /// @param failure null if no rule was broken
@@ -38,23 +53,29 @@ public final class History {
         }
     }
 
-    private History(long seed, List<Event> events) {
+    private History(long seed, Set<Feature> features, List<Event> events) {
         this.seed = seed;
+        this.features = features;
         this.events = events;
     }
 
-    /// Most histories omit many kinds of event, so that the others meet more often.
+    /// Most histories omit many kinds of event, so that the others meet more often. A calm one has only those that
+    /// keep a fleet going, so that few of its machines are excused from a rule.
     public static History of(long seed) {
         Dice dice = new Dice(~seed);
+        boolean isCalm = dice.below(100) < CALM_PERCENT;
         int rarity = dice.of(1, 2, 2, 4);
+        Set<Feature> features = EnumSet.allOf(Feature.class);
+        features.removeIf(feature -> !dice.oneIn(feature.oneIn));
         List<Event.Kind> kinds = Stream.of(Event.Kind.values())
-                .filter(kind -> kind.isBasic() || dice.oneIn(rarity))
+                .filter(kind -> isCalm ? kind.isCalm() : kind.isBasic() || dice.oneIn(rarity))
                 .flatMap(kind -> Collections.nCopies(kind.weight * (kind.isBasic() ? 2 : 1 + rarity), kind).stream())
                 .toList();
         return new History(
                 seed,
+                features,
                 Stream.generate(() -> new Event(dice.pick(kinds), dice.seed()))
-                        .limit(EVENTS)
+                        .limit(isCalm ? CALM_EVENTS : EVENTS)
                         .toList());
     }
 
@@ -78,48 +99,23 @@ public final class History {
         Dice dice = new Dice(seed);
         try {
             simulation.registrar.create(store, dice);
-            simulation.world.holdsLetRingsContinue = seed % 2 == 1;
+            simulation.world.holdsLetRingsContinue = features.contains(Feature.HOLDS_LET_RINGS_CONTINUE);
             simulation.passUntil(simulation.world.now + 1);
             simulation.round();
-            if (seed % EMERGENCY_ONE_IN == 5) {
+            if (features.contains(Feature.EMERGENCY)) {
                 simulation.world.schedules.emergency(simulation, new Dice(seed + 5));
             }
             for (Event event : events) {
-                if (seed % MONITORED_ONE_IN == 0) {
-                    simulation.world.monitoring.happen(new Dice(~event.seed()));
-                }
-                if (seed % WITH_OTHERS_ONE_IN == 1) {
-                    simulation.world.others.happen(new Dice(event.seed() + 1));
-                }
-                if (seed % WITH_CONTROLLERS_ONE_IN == 1) {
-                    simulation.world.roles.happen(new Dice(event.seed() + 3));
-                }
-                if (seed % REINSTALLED_ONE_IN == 0) {
-                    simulation.world.installers.happen(simulation.agents, new Dice(event.seed() + 4));
-                }
-                if (seed % BY_CVE_ONE_IN == 2) {
-                    simulation.world.fixes.happen(new Dice(event.seed() + 6));
-                }
-                if (seed % CHANGING_FACTS_ONE_IN == 3) {
-                    new ChangingFacts(simulation, simulation.world, new Dice(event.seed() + 7)).happen();
-                }
-                if (seed % MALFUNCTIONS_ONE_IN == 2) {
-                    simulation.world.malfunctions.happen(simulation, new Dice(event.seed() + 8));
-                }
-                if (seed % CHOICES_ONE_IN == 1) {
-                    simulation.world.choices.happen(simulation, new Dice(event.seed() + 9));
-                }
-                Dice undo = new Dice(event.seed() + 2);
-                if (seed % UNDONE_BY_KB_ONE_IN == 3 && undo.oneIn(8)) {
-                    simulation.operator.undoByKb(undo);
+                for (Feature feature : features) {
+                    happen(feature, simulation, new Dice(event.seed() + feature.name().hashCode()));
                 }
                 event.happen(simulation);
                 afterEvent.accept(simulation.world);
             }
             new Recovery(simulation).run(dice);
-            if (seed % UNATTENDED_ONE_IN == 2) {
+            if (features.contains(Feature.UNATTENDED_MONTH)) {
                 new Unattended(simulation).run(dice);
-            } else if (seed % HELD_MONTH_ONE_IN == 4) {
+            } else if (features.contains(Feature.HELD_MONTH)) {
                 new HeldMonth(simulation, simulation.world).run(dice);
             }
             return new Run(simulation.world, null);
@@ -128,15 +124,41 @@ public final class History {
         }
     }
 
-    /// Removes ever smaller runs of events for as long as the same rule is broken.
+    private static void happen(Feature feature, Simulation simulation, Dice dice) {
+        World world = simulation.world;
+        switch (feature) {
+            case MONITORING -> world.monitoring.happen(dice);
+            case OTHER_UPDATES -> world.others.happen(dice);
+            case REPORTED_CONTROLLERS -> world.roles.happen(dice);
+            case OTHER_INSTALLER -> world.installers.happen(simulation.agents, dice);
+            case EXPEDITES_BY_CVE -> world.fixes.happen(dice);
+            case CHANGING_FACTS -> new ChangingFacts(simulation, world, dice).happen();
+            case MALFUNCTIONS -> world.malfunctions.happen(simulation, dice);
+            case CUMULATIVE_CHOICES -> world.choices.happen(simulation, dice);
+            case UNDO_BY_KB -> {
+                if (dice.oneIn(8)) {
+                    simulation.operator.undoByKb(dice);
+                }
+            }
+            case HOLDS_LET_RINGS_CONTINUE, EMERGENCY, HELD_MONTH, UNATTENDED_MONTH -> {}
+        }
+    }
+
+    /// Removes features, and ever smaller runs of events, for as long as the same rule is broken.
     History shortened(FleetUnderTest.Factory store) {
         String rule = run(store).brokenRule();
         History shortest = this;
+        for (Feature feature : features) {
+            Set<Feature> fewer = EnumSet.copyOf(shortest.features);
+            fewer.remove(feature);
+            History candidate = new History(seed, fewer, events);
+            shortest = candidate.run(store).brokenRule().equals(rule) ? candidate : shortest;
+        }
         for (int length : new int[] {16, 8, 4, 2, 1, 1}) {
             for (int end = shortest.events.size(); end > 0; end -= length) {
                 List<Event> fewer = new ArrayList<>(shortest.events);
                 fewer.subList(Math.max(0, end - length), end).clear();
-                History candidate = new History(seed, fewer);
+                History candidate = new History(seed, shortest.features, fewer);
                 shortest = candidate.run(store).brokenRule().equals(rule) ? candidate : shortest;
             }
         }
@@ -145,9 +167,10 @@ public final class History {
 
     AssertionError error(Run run) {
         return new AssertionError(
-                "-Dseed=%d, events %s%n%s%n%s"
+                "-Dseed=%d, features %s, events %s%n%s%n%s"
                         .formatted(
                                 seed,
+                                features,
                                 events.stream().map(Event::kind).toList(),
                                 String.join("\n", run.world().lines()),
                                 run.failure().getMessage()),

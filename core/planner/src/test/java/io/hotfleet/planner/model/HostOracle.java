@@ -2,6 +2,8 @@ package io.hotfleet.planner.model;
 
 import static io.hotfleet.planner.model.Violation.check;
 
+import io.hotfleet.planner.model.HostWorld.Feature;
+import io.hotfleet.planner.model.VirtualEstate.Job;
 import io.hotfleet.planner.model.VirtualEstate.Server;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
@@ -13,14 +15,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The manual's rules for hosts, checked against the true placement. It calls none of the engine's rules.
-record HostOracle(VirtualEstate estate) {
+record HostOracle(HostWorld world, HostOperator operator) {
     /// A failure is noticed only after the heartbeats have been missing for a while.
     private static final int UNNOTICED_MINUTES = World.HEARTBEAT_MINUTES;
 
+    /// What a freeze or a restore shows. Either also makes an agent return a command that it has begun.
+    private static final Set<ProblemKind> WAITS = Set.of(ProblemKind.BLOCKED, ProblemKind.HELD, ProblemKind.RESTORED, ProblemKind.DEFERRED);
+
     /// The machine goes down now, with Hotfleet's permission.
-    void checkRestart(Server machine, Predicate<Server> isInstalling, long now) {
+    void checkRestart(Server machine) {
+        VirtualEstate estate = world.estate;
         List<Server> down = estate.downWith(machine);
-        Predicate<Server> isKnownDown = server -> !server.up && server.failedAt + UNNOTICED_MINUTES < now;
+        Predicate<Server> isKnownDown = server -> !server.up && server.failedAt + UNNOTICED_MINUTES < world.now;
         for (VirtualEstate.Redundancy service : estate.services) {
             boolean stops = service.servesWithout(server -> !server.up)
                     && !service.servesWithout(isKnownDown.or(down::contains));
@@ -41,52 +47,62 @@ record HostOracle(VirtualEstate estate) {
                     "no guest node goes down while a peer is paused",
                     machine,
                     guest);
-            check(!guest.up || !isInstalling.test(guest), "a host waits for its guests", machine, guest);
+            check(!guest.up || guest.job == null, "a host waits for its guests", machine, guest);
             check(!guest.up || !guest.isHeld, "a hold on a running guest holds its host", machine, guest);
-        }
-    }
-
-    void checkNoAlarm(List<Problem> problems, List<Rollout> rollouts) {
-        for (Problem problem : problems) {
-            check(problem.kind() == ProblemKind.HOST_HELD, "a healthy month raises no alarm", problem);
-        }
-        for (Rollout rollout : rollouts) {
             check(
-                    !rollout.state().halted() && !rollout.failedHealthCheck(),
-                    "a host's restart is no evidence",
-                    rollout);
+                    !guest.up || !operator.isFrozen(guest) || operator.permitsDuringFreeze(machine),
+                    "a freeze on a running guest holds its host",
+                    machine,
+                    guest);
+        }
+        check(!machine.isHeld, "a hold stops a restart", machine);
+        check(!operator.isFrozen(machine) || operator.permitsDuringFreeze(machine), "a freeze stops a restart", machine);
+        if (down.size() > 1) {
+            noteRestartOfHost(machine);
         }
     }
 
-    boolean isComplete() {
-        return estate.servers.stream().allMatch(server -> server.isPatched || estate.mustNotRestart(server));
-    }
-
-    void checkEnd(List<Problem> problems) {
-        check(
-                isComplete(),
-                "every machine is patched, except the hosts that must not restart",
-                estate.servers.stream().filter(server -> !server.isPatched).toList(),
-                problems);
-        Set<String> listed = problems.stream()
-                .filter(problem -> problem.kind() == ProblemKind.HOST_HELD)
-                .flatMap(problem -> problem.machines().stream())
-                .map(Problem.Affected::name)
-                .collect(Collectors.toSet());
-        for (Server host : estate.hosts) {
-            check(
-                    listed.contains(host.name) == estate.mustNotRestart(host),
-                    "exactly the held hosts are a problem",
-                    host);
+    private void noteRestartOfHost(Server host) {
+        world.coverage.judged(
+                switch (host.job.action()) {
+                    case INSTALL -> host.due.isCumulative() ? Coverage.Rule.HOST_IN_HOTPATCH_MONTH : Coverage.Rule.HOST_UPDATE;
+                    case UNINSTALL -> Coverage.Rule.HOST_UNDO;
+                    case FIX -> Coverage.Rule.HOST_REQUEST;
+                });
+        if (world.estate.servers.stream().anyMatch(operator::isFrozen)) {
+            world.coverage.judged(Coverage.Rule.HOST_IN_FREEZE);
         }
     }
 
-    /// The machine begins to install now.
-    ///
-    /// @param isHarmed whether a server has lost power with the update, which nobody has accepted
-    void checkSpread(Server machine, Predicate<Server> isHarmed) {
+    /// The machine has its slot, and begins its job now.
+    void checkBegin(Server machine) {
+        Job job = machine.job;
+        check(!machine.isHeld && !operator.awaitsState(machine), "a held machine begins nothing", machine);
+        check(world.isWindowOpen() || operator.permitsOutsideWindow(machine), "work begins only in the window", machine);
+        check(!operator.isFrozen(machine) || operator.permitsDuringFreeze(machine), "nothing begins in a freeze", machine);
+        switch (job.action()) {
+            case FIX -> check(operator.toRestart.contains(machine), "a plain restart was requested, and happens once", machine);
+            case UNINSTALL -> check(machine.has.equals(world.undone), "only an undo removes an update", machine);
+            case INSTALL -> {
+                check(!job.update().equals(world.undone), "an undone update does not spread", machine);
+                // The removal of a baseline takes the hotpatches before it along.
+                boolean isPutBack = world.undone != null && job.update().isHotpatch();
+                check(
+                        (job.update().equals(machine.due) || isPutBack) && machine.has.appears < job.update().appears,
+                        "a command fits its machine",
+                        machine);
+                checkSpread(machine);
+            }
+        }
+    }
+
+    private void checkSpread(Server machine) {
+        VirtualEstate estate = world.estate;
         List<Server> own = estate.downWith(machine);
-        for (Server harmed : estate.servers.stream().filter(isHarmed).toList()) {
+        for (Server harmed : estate.servers) {
+            if (!harmed.isHarmed || !harmed.has.equals(machine.due)) {
+                continue;
+            }
             List<Server> theirs = estate.downWith(harmed);
             boolean sharesService = estate.services.stream()
                     .anyMatch(service -> !Collections.disjoint(service.members(), own)
@@ -96,6 +112,66 @@ record HostOracle(VirtualEstate estate) {
                     "harm to one side of a service holds the other",
                     machine,
                     harmed);
+        }
+    }
+
+    void checkNoAlarm() {
+        if (world.hasAny(Feature.FAULTS, Feature.MOVES) || world.undone != null) {
+            return;
+        }
+        world.coverage.judged(Coverage.Rule.NO_ALARM);
+        boolean mayWaitForOperator = world.hasAny(Feature.FREEZES, Feature.RESTORE);
+        for (Problem problem : world.problems()) {
+            check(
+                    problem.kind() == ProblemKind.HOST_HELD || (mayWaitForOperator && WAITS.contains(problem.kind())),
+                    "a healthy month raises no alarm",
+                    problem);
+        }
+        for (Rollout rollout : world.rollouts()) {
+            check(
+                    !rollout.state().halted() && !rollout.failedHealthCheck(),
+                    "a host's restart is no evidence",
+                    rollout);
+        }
+    }
+
+    /// The machines that still have to get the month's update, lose the undone one, or restart as requested.
+    List<Server> unfinished() {
+        return world.estate.servers.stream()
+                .filter(server -> {
+                    boolean isPending = world.undone == null ? !server.isPatched() : server.has.equals(world.undone);
+                    // Another installer's slot always permits a restart.
+                    boolean needsOnlyHotpatch = isPending
+                            && world.undone == null
+                            && server.due.isHotpatch()
+                            && !world.has(Feature.EXTERNAL_INSTALLER);
+                    return needsOnlyHotpatch
+                            || ((isPending || operator.toRestart.contains(server)) && !world.estate.mustNotRestart(server));
+                })
+                .toList();
+    }
+
+    boolean awaitsRequestedRestart() {
+        return !operator.toRestart.stream().allMatch(world.estate::mustNotRestart);
+    }
+
+    void checkEnd() {
+        List<Problem> problems = world.problems();
+        check(
+                unfinished().isEmpty(),
+                "all work is done, except on the hosts that must not restart",
+                unfinished(),
+                problems);
+        Set<String> listed = problems.stream()
+                .filter(problem -> problem.kind() == ProblemKind.HOST_HELD)
+                .flatMap(problem -> problem.machines().stream())
+                .map(Problem.Affected::name)
+                .collect(Collectors.toSet());
+        for (Server host : world.estate.hosts) {
+            check(
+                    listed.contains(host.name) == world.estate.mustNotRestart(host),
+                    "exactly the held hosts are a problem",
+                    host);
         }
     }
 }

@@ -111,6 +111,8 @@ final class Machine {
     boolean fixed;
     Work work;
     boolean holdsSlot;
+    /// Whether its agent has yet to ask for the permission to start the installer.
+    boolean isDownloading;
 
     /// The hours for which a clustered role stays offline after its next restart, until an operator accepts that.
     int roleOfflineHours;
@@ -128,6 +130,7 @@ final class Machine {
     boolean defers;
     boolean reportOnly;
     boolean unbootable;
+    /// Whether it has left a command unanswered since its last update.
     boolean ignoredCommand;
 
     /// Whether a round has certainly found it overdue from its installation.
@@ -184,13 +187,17 @@ final class Machine {
     final Map<String, Long> skippedAt = new HashMap<>();
 
     /// Whether an operator may have decided that no ring waits for it.
-    boolean waived;
+    final Excuse waived = new Excuse();
 
-    /// Whether it, or a machine that it depends on, has ever had trouble of its own.
-    boolean troubled;
+    /// Whether it, or a machine that it depends on, has trouble of its own.
+    final Excuse troubled = new Excuse();
+    /// Whether an operator's hold has kept an update from its unit.
+    final Excuse held = new Excuse();
 
     /// Whether anything has happened to it that can excuse it from trying an update before later rings get it.
-    boolean irregular;
+    final Excuse irregular = new Excuse();
+    /// Whether its update source has offered a later update than its command's.
+    final Excuse superseded = new Excuse();
 
     /// When it last joined the fleet or had its ring changed; 0 if it never has.
     long placedAt;
@@ -208,7 +215,14 @@ final class Machine {
     /// A ring that is complete does not wait for a machine that joins it, but that of the next
     /// update does.
     boolean isIrregular(Update update) {
-        return irregular || placedAt >= update.appears;
+        return irregular.covers(update) || placedAt >= update.appears;
+    }
+
+    /// It has carried out a command to install, so the next rollout waits for it again.
+    void succeeded(long minute) {
+        lastSuccess = minute;
+        ignoredCommand = false;
+        List.of(waived, troubled, held, irregular, superseded).forEach(excuse -> excuse.end(minute));
     }
 
     boolean isRestarting() {
@@ -220,7 +234,7 @@ final class Machine {
     }
 
     boolean isUp() {
-        return !off && (awaitsRole || !isRestarting());
+        return !off && (awaitsRole || isDownloading || !isRestarting());
     }
 
     boolean isIdle() {

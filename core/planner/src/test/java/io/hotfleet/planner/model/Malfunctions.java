@@ -64,10 +64,12 @@ final class Malfunctions {
 
     void checksPassed(Machine machine) {
         failingSince.remove(machine);
-        machine.evidence.stream()
+        List<Update> explained = machine.evidence.stream()
                 .filter(one -> one.sign() == Machine.Sign.FAILED_CHECK && one.certain())
-                .forEach(one -> world.suspicions.recovered(machine, one.update()));
+                .map(Machine.Evidence::update)
+                .toList();
         machine.evidence.replaceAll(one -> one.sign() == Machine.Sign.FAILED_CHECK ? one.doubted() : one);
+        explained.forEach(update -> world.suspicions.recovered(machine, update));
     }
 
     void reverting(Machine machine) {
@@ -102,11 +104,11 @@ final class Malfunctions {
             }
             if (beginsToCount(machine)) {
                 failingSince.put(machine, Minutes.NEVER);
-                add(machine, machine.work.update(), Machine.Sign.FAILED_CHECK, !machine.waived);
+                add(machine, machine.work.update(), Machine.Sign.FAILED_CHECK, !machine.waived.covers(machine.work.update()));
             }
             Update reverted = revertedAgain.remove(machine);
             if (reverted != null && machine.ring == 0 && world.isPilot(machine) && !machine.has.equals(reverted)) {
-                add(machine, reverted, Machine.Sign.REPEATED_MALFUNCTION, !machine.waived);
+                add(machine, reverted, Machine.Sign.REPEATED_MALFUNCTION, !machine.waived.covers(reverted));
                 machine.removedByHand.add(reverted);
             }
         }

@@ -11,14 +11,17 @@ import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
+import io.hotfleet.planner.model.FleetUnderTest.StepVerdict;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.FleetDeclaration;
 import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.RolloutId;
@@ -27,6 +30,7 @@ import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.MachineSpec;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
@@ -123,6 +127,12 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
     }
 
     @Override
+    public void dismissGuest(int guest, int host) {
+        Topology topology = fleet.model().topology();
+        new ReportedGuests(fleet).dismiss(List.of(topology.machine(guest)), topology.machine(host));
+    }
+
+    @Override
     public void remove(int machine) {
         fleet.remove(machine);
     }
@@ -206,6 +216,15 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
         return fleet.requestSlot(machine, holder, LEASE) instanceof SlotGrants.Refused refused
                 ? Optional.of(refused.obstacle().code())
                 : Optional.empty();
+    }
+
+    @Override
+    public StepVerdict requestStep(int machine, AgentStep step) {
+        return switch (fleet.requestSlot(machine, "agent", LEASE, step)) {
+            case SlotGrants.Granted _ -> StepVerdict.GRANTED;
+            case SlotGrants.Refused _ -> StepVerdict.REFUSED;
+            case SlotGrants.Withdrawn _ -> StepVerdict.WITHDRAWN;
+        };
     }
 
     @Override

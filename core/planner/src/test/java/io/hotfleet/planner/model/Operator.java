@@ -69,6 +69,9 @@ record Operator(World world) {
                 machine.placedAt = world.now;
             }
         }
+        if (world.policy.needsApproval() && !policy.needsApproval()) {
+            world.log("approvals are no longer required");
+        }
         world.policy = policy;
     }
 
@@ -92,7 +95,9 @@ record Operator(World world) {
         for (Machine machine : machines) {
             machine.verdict = verdict;
             machine.entitledUntil = world.now + minutes;
-            machine.irregular |= verdict == Machine.Verdict.NOT_ELIGIBLE;
+            if (verdict == Machine.Verdict.NOT_ELIGIBLE) {
+                machine.irregular.begin();
+            }
         }
         world.fleet.entitle(
                 machines.stream().map(machine -> machine.number).toList(),
@@ -241,8 +246,8 @@ record Operator(World world) {
                         .filter(machine -> machine.waitedInLastRound)
                         .flatMap(partner -> world.unit(partner).stream())
                         .forEach(machine -> {
-                            machine.irregular = true;
-                            machine.waived = true;
+                            machine.irregular.begin();
+                            machine.waived.begin();
                         });
                 world.machines.stream()
                         .filter(machine -> world.isMissing(machine) || !machine.evidence.isEmpty())
@@ -251,7 +256,9 @@ record Operator(World world) {
             case ACCEPT -> {
                 world.suspicions.decided(rollout);
                 tolerate(machines.isEmpty() ? world.machines : machines, rollout);
-                (machines.isEmpty() ? world.machines : machines).forEach(machine -> excuse(machine, rollout));
+                world.machines.stream()
+                        .filter(machine -> machines.isEmpty() ? mayBeUnhealthy(machine) : machines.contains(machine))
+                        .forEach(machine -> excuse(machine, rollout));
                 // A cumulative update is judged anew if an undo gives it a rollout of its own.
                 // After an undo or a harmed machine's retirement, the others stay affected until a cure or a resume.
                 machines.forEach(machine -> machine.evidence.removeIf(one -> ofRollout.test(one.update())
@@ -283,11 +290,11 @@ record Operator(World world) {
 
     /// A machine that has the update can be skipped only if it is unhealthy or lacks an other update.
     private boolean isShownAsSkipped(Machine machine, String rollout) {
-        return world.fleet.with(in -> in.state()
-                .lockNodes(List.of(machine.number))
-                .get(machine.number)
-                .marks()
-                .has(Mark.Ruling.SKIPPED, rollout));
+        return world.marks(machine).has(Mark.Ruling.SKIPPED, rollout);
+    }
+
+    private boolean mayBeUnhealthy(Machine machine) {
+        return !machine.evidence.isEmpty() || !machine.isIdle() || world.isMissing(machine) || machine.waitedInLastRound;
     }
 
     private void tolerate(List<Machine> machines, String rollout) {
@@ -343,10 +350,10 @@ record Operator(World world) {
         List<String> ids =
                 world.rollouts().stream().map(one -> one.key().id().value()).toList();
         Predicate<Update> steered = update -> update.rollout.equals(rollout) || !ids.contains(update.rollout);
-        machine.irregular = true;
+        machine.irregular.begin();
         world.vendor.updates.stream().filter(steered).forEach(update -> machine.accepted.add(update.rollout));
         machine.doubt(steered);
-        machine.waived = true;
+        machine.waived.begin();
         machine.overdue = false;
     }
 }

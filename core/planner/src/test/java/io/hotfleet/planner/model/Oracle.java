@@ -41,7 +41,7 @@ final class Oracle {
         this.world = world;
         this.harm = new HarmOracle(world);
         this.rings = new RingOracle(world);
-        this.pilots = new PilotOracle(world);
+        this.pilots = new PilotOracle(world, rings);
     }
 
     void afterRound(List<Command> feed) {
@@ -133,10 +133,17 @@ final class Oracle {
                         machine);
             }
         }
-        if (command.action() == Command.Action.INSTALL
-                && !command.isForOthers()
-                && hasOwnRollout(command)
-                && !world.requests.covers(command, RequestAction.UPDATE)) {
+        if (command.action() != Command.Action.INSTALL || command.isForOthers()) {
+            return;
+        }
+        if (machine.ring > 0) {
+            world.coverage.count(Coverage.Rule.RING_ORDER);
+            world.coverage.count(Coverage.Rule.PILOTS_FIRST);
+        }
+        if (machine.batch > 0) {
+            world.coverage.count(Coverage.Rule.BATCH_ORDER);
+        }
+        if (hasOwnRollout(command) && !world.requests.covers(command, RequestAction.UPDATE)) {
             checkRingOrder(machine, world.vendor.find(command.kb()));
         }
     }
@@ -299,6 +306,16 @@ final class Oracle {
                     "a removal that an undo asks for gets its slot",
                     machine,
                     refusal.get());
+        }
+    }
+
+    /// For an agent that has stated the next step of its command, which has not changed its machine yet.
+    void checkStep(Machine machine, FleetUnderTest.StepVerdict result) {
+        Command command = machine.work.command();
+        boolean installsWindowsUpdate = command.action() == Command.Action.INSTALL && !command.isForOthers();
+        new StopOracle(world).checkStep(machine, result, installsWindowsUpdate && hasOwnRollout(command));
+        if (result == FleetUnderTest.StepVerdict.GRANTED && installsWindowsUpdate) {
+            checkSpread(machine, machine.work.update());
         }
     }
 

@@ -254,12 +254,18 @@ final class OtherUpdates {
                 "the month's Windows update comes first",
                 machine,
                 other.kb);
-        for (Machine earlier : world.machines) {
-            if (!requested
-                    && earlier.ring < machine.ring
-                    && !earlier.irregular
-                    && earlier.placedAt == 0
-                    && !other.failed.contains(earlier)) {
+        if (requested || machine.ring == 0) {
+            return;
+        }
+        List<Machine> goingFirst = world.machines.stream()
+                .filter(earlier -> earlier.ring < machine.ring)
+                .filter(earlier -> !earlier.isIrregular(machine.has) && !other.failed.contains(earlier))
+                .toList();
+        world.coverage.count(Coverage.Rule.OTHER_UPDATE_ORDER);
+        if (!goingFirst.isEmpty()) {
+            world.coverage.judged(Coverage.Rule.OTHER_UPDATE_ORDER);
+        }
+        for (Machine earlier : goingFirst) {
                 check(!isOwed(earlier, other), "earlier rings get an other update first", earlier, machine, other.kb);
                 check(
                         other.having.getOrDefault(earlier, 0L)
@@ -274,7 +280,6 @@ final class OtherUpdates {
                         earlier,
                         machine,
                         other.kb);
-            }
         }
     }
 
@@ -283,7 +288,7 @@ final class OtherUpdates {
                 .anyMatch(machine -> other.having.containsKey(machine)
                         && !reverted.contains(machine)
                         && machine.evidence.isEmpty()
-                        && !machine.irregular
+                        && !machine.irregular.hasEverApplied()
                         && machine.placedAt == 0
                         && !world.isMissing(machine));
     }

@@ -14,17 +14,17 @@ import java.util.stream.Stream;
 /// checks that it may.
 final class PilotOracle {
     private final World world;
+    private final RingOracle rings;
     private final Map<String, Set<Integer>> ahead = new HashMap<>();
-    private boolean wasAuto;
-    private boolean wasStrict;
+    private final Excuse strictGate = new Excuse();
 
-    PilotOracle(World world) {
+    PilotOracle(World world, RingOracle rings) {
         this.world = world;
+        this.rings = rings;
     }
 
     void observe(Rollout rollout) {
-        wasAuto |= world.policy.hasAutoGate();
-        wasStrict |= !world.policy.hasAutoGate();
+        strictGate.set(!world.policy.hasAutoGate(), world.now);
         Set<Integer> now = rollout.clearance().ahead();
         Set<Integer> before = ahead.put(rollout.key().id().value(), now);
         for (Machine machine : world.machines) {
@@ -33,14 +33,14 @@ final class PilotOracle {
                 check(
                         !machine.evidence.isEmpty()
                                 || machine.work != null
-                                || (mayStandIn(machine) && rollout.clearance().suspicion() == null),
+                                || (mayStandIn(machine, rollout) && rollout.clearance().suspicion() == null),
                         "only harmed machines and stand-ins go ahead",
                         machine);
             }
         }
     }
 
-    private boolean mayStandIn(Machine machine) {
+    private boolean mayStandIn(Machine machine, Rollout rollout) {
         return world.policy.hasAutoGate()
                 && ChosenRings.named(world, machine) < 0
                 && ChosenRings.firsts(world, machine).isEmpty()
@@ -48,7 +48,7 @@ final class PilotOracle {
                         .anyMatch(other ->
                                 other.sharesRoleWith(machine) && !other.unit().equals(machine.unit()))
                 && world.machines.stream()
-                        .anyMatch(other -> world.isPilot(other) ? other.troubled : cannotBecomePilot(other));
+                        .anyMatch(other -> world.isPilot(other) ? other.troubled.hasAppliedSince(rollout.appeared()) : cannotBecomePilot(other));
     }
 
     private boolean cannotBecomePilot(Machine machine) {
@@ -62,23 +62,26 @@ final class PilotOracle {
     }
 
     void checkFirstRing(Machine machine, Update update) {
-        for (Machine pilot : world.ring(0)) {
-            boolean mayBePassed = wasAuto || (world.holdsLetRingsContinue && !world.isPilot(pilot));
-            if (machine.ring > 0 && !pilot.isIrregular(update) && !(mayBePassed && pilot.troubled)) {
-                check(!update.awaits(pilot), "pilots go first", pilot, machine, update);
-                check(
-                        !pilot.has.equals(update) || pilot.installedAt + soak(update, 0) <= world.now,
-                        "pilots soak",
-                        pilot,
-                        machine,
-                        update);
-            }
+        List<Machine> awaited = world.ring(0).stream()
+                .filter(pilot -> machine.ring > 0 && pilot.runs(update) && !rings.mayBePassed(pilot, update))
+                .toList();
+        if (!awaited.isEmpty()) {
+            world.coverage.judged(Coverage.Rule.PILOTS_FIRST);
+        }
+        for (Machine pilot : awaited) {
+            check(!update.awaits(pilot), "pilots go first", pilot, machine, update);
+            check(
+                    !pilot.has.equals(update) || pilot.installedAt + soak(update, 0) <= world.now,
+                    "pilots soak",
+                    pilot,
+                    machine,
+                    update);
         }
     }
 
     /// The automatic gate passes by a pilot only if another machine has soaked the update in its place.
     void checkTried(Machine machine, Update update) {
-        if (wasStrict || isInterrupted(update) || update.appears < world.vendor.newest().appears) {
+        if (strictGate.covers(update) || isInterrupted(update) || update.appears < world.vendor.newest().appears) {
             return;
         }
         int soak = IntStream.range(0, world.policy.rings().size())
@@ -92,14 +95,15 @@ final class PilotOracle {
         for (Machine pilot : world.machines) {
             if (!world.isPilot(pilot)
                     || pilot.ring >= machine.ring
-                    || pilot.waived
-                    || isPassedWave(pilot)
+                    || pilot.waived.covers(update)
+                    || isPassedWave(pilot, update)
                     || !pilot.tolerated.isEmpty()
                     || !pilot.evidence.isEmpty()
                     || !pilot.is(Machine.Verdict.ELIGIBLE, world.now)) {
                 continue;
             }
             if (update.awaits(pilot)) {
+                world.coverage.judged(Coverage.Rule.PASSED_PILOT);
                 check(
                         !world.isTester(pilot) || soaked.stream().anyMatch(world::isTester),
                         "a test ring passes only after a member has soaked",
@@ -114,7 +118,7 @@ final class PilotOracle {
                         pilot,
                         machine,
                         update);
-            } else if (!pilot.troubled
+            } else if (!pilot.troubled.covers(update)
                     && !pilot.isIrregular(update)
                     && world.machines.stream().noneMatch(other -> world.isPilot(other) && other.runs(update))) {
                 check(
@@ -140,11 +144,10 @@ final class PilotOracle {
                         && (world.blocked.contains(one) || world.everUndone.contains(one.rollout)));
     }
 
-    /// Of several rings with a share, only the first has pilots. A later one gets no stand-ins.
-    private boolean isPassedWave(Machine machine) {
-        return machine.ring > 0
-                && world.policy.rings().get(machine.ring - 1).sharePercent() > 0
-                && world.machines.stream().anyMatch(other -> other.ring <= machine.ring && other.troubled);
+    /// A later wave gets no stand-ins.
+    private boolean isPassedWave(Machine machine, Update update) {
+        return world.isInLaterWave(machine)
+                && world.machines.stream().anyMatch(other -> other.ring <= machine.ring && other.troubled.covers(update));
     }
 
     private boolean isFree(Update update) {

@@ -33,6 +33,9 @@ final class RetirementOracle {
 
     void checkRestart(Machine machine) {
         check(waits.getOrDefault(machine, 0L) <= world.now, "no restart beside a retired machine's slot", machine);
+        if (waits.remove(machine) != null) {
+            world.log(machine, "has waited for the slot of a retired machine");
+        }
     }
 
     private boolean isListedAsUp(Machine machine) {

@@ -32,9 +32,9 @@ final class RingOracle {
     private final Set<String> rebatched = new HashSet<>();
 
     /// The automatic gate passes a batch that has missed its window. The next one, which is no larger, is the trial.
-    private boolean wasAuto;
+    private final Excuse autoGate = new Excuse();
 
-    private boolean hadHotpatchHours;
+    private final Excuse hotpatchHours = new Excuse();
 
     RingOracle(World world) {
         this.world = world;
@@ -56,8 +56,8 @@ final class RingOracle {
     }
 
     void observe() {
-        wasAuto |= world.policy.hasAutoGate();
-        hadHotpatchHours |= world.policy.hotpatchesAtAnyTime() || world.policy.hotpatchSchedule() != null;
+        autoGate.set(world.policy.hasAutoGate(), world.now);
+        hotpatchHours.set(world.policy.hotpatchesAtAnyTime() || world.policy.hotpatchSchedule() != null, world.now);
         Topology topology = world.fleet.with(LiveContext::topology);
         if (revision != topology.revision()) {
             revision = topology.revision();
@@ -66,17 +66,26 @@ final class RingOracle {
             policy = world.policy;
         }
         for (Machine machine : world.machines) {
-            if (!machine.troubled && isObstructed(machine)) {
-                world.unit(machine).forEach(node -> node.troubled = true);
+            if (world.isOnHold(machine)) {
+                world.unit(machine).forEach(node -> node.held.begin());
+            }
+            // The trouble of a machine that lacks an update lasts until it has installed one.
+            if (machine.troubled.lasts() && machine.lacks(world.vendor.newestFor(machine))) {
+                continue;
+            }
+            if (isObstructed(machine)) {
+                world.unit(machine).forEach(node -> node.troubled.begin());
+            } else if (machine.cluster == null || world.unit(machine).stream().noneMatch(this::isObstructed)) {
+                machine.troubled.end(world.now);
             }
         }
     }
 
     private boolean isObstructed(Machine machine) {
-        return machine.irregular
-                || machine.lastDeferral > 0
-                || ChosenRings.firsts(world, machine).stream().anyMatch(first -> first.troubled)
-                || (machine.ignoredCommand && wasAuto)
+        return machine.irregular.lasts()
+                || machine.lastDeferral > machine.lastSuccess
+                || ChosenRings.firsts(world, machine).stream().anyMatch(first -> first.troubled.lasts())
+                || (machine.ignoredCommand && autoGate.lasts())
                 || (machine.awaitsRole && world.policy.hasAutoGate())
                 || world.retirements.holds(machine)
                 || world.isHeld(machine)
@@ -88,7 +97,7 @@ final class RingOracle {
                                 world.claimedNodes(machine),
                                 ChosenRings.firsts(world, machine))
                         .flatMap(List::stream)
-                        .anyMatch(other -> world.isMissing(other) || other.reportOnly || !other.failed.isEmpty());
+                        .anyMatch(other -> world.isMissing(other) || other.reportOnly || other.failed.stream().anyMatch(other::lacks));
     }
 
     private void move(Topology topology) {
@@ -169,21 +178,25 @@ final class RingOracle {
     /// The order of the rings holds within a product. It also holds across products for a machine that the user has
     /// assigned, and between the pilots and a product that has none.
     void checkEarlierRings(Machine machine, Update update) {
-        if (update.isOutOfBand()
+        boolean isInAHurry = update.isOutOfBand()
                 || mayLoseMonth(machine, update)
-                || world.expedites.soak(update.rollout, World.DAY) < World.DAY) {
+                || world.expedites.soak(update.rollout, World.DAY) < World.DAY;
+        // A machine whose update was superseded may take the successor before its ring.
+        if (isInAHurry && machine.superseded.covers(update)) {
             return;
         }
+        boolean isJudged = false;
         boolean hasPilots = world.machines.stream().anyMatch(other -> world.isPilot(other) && other.runs(update));
         for (Machine earlier : world.machines) {
             boolean goesFirst = earlier.runs(update)
-                    || (update.rollout.equals(update.skippedAs)
+                    || (!isInAHurry && update.rollout.equals(update.skippedAs)
                             && (ChosenRings.named(world, machine) >= 0 || (!hasPilots && world.isPilot(earlier))));
             if (earlier.ring >= machine.ring || !goesFirst || isDelayed(earlier, update)) {
                 continue;
             }
             for (Update theirs : world.vendor.updates) {
                 if (theirs.rollout.equals(update.rollout) || (theirs.isCounterpartOf(update) && isUnderWay(theirs))) {
+                    isJudged |= earlier.runs(theirs);
                     int soak = world.expedites.soak(
                             theirs.rollout,
                             world.policy.rings().get(earlier.ring).soakMinutes());
@@ -197,16 +210,27 @@ final class RingOracle {
                 }
             }
         }
+        if (isJudged) {
+            world.coverage.judged(Coverage.Rule.RING_ORDER);
+        }
     }
 
-    /// Another product's machine also waits for the troubled ones before it.
+    /// Whether later rings may get the update before this machine.
+    boolean mayBePassed(Machine machine, Update update) {
+        boolean triesForOthers = world.isPilot(machine) && !world.isInLaterWave(machine);
+        return machine.isIrregular(update)
+                || (autoGate.covers(update) && machine.troubled.covers(update))
+                || (world.holdsLetRingsContinue && !triesForOthers && machine.held.covers(update));
+    }
+
+    /// Another product's machine delays nobody if it is troubled, or waits for a troubled one.
     private boolean isDelayed(Machine earlier, Update update) {
-        return earlier.troubled
-                || earlier.isIrregular(update)
-                || (!earlier.runs(update)
-                        && world.machines.stream()
-                                .anyMatch(other ->
-                                        (other.troubled || other.isIrregular(update)) && other.ring <= earlier.ring));
+        if (earlier.runs(update)) {
+            return mayBePassed(earlier, update);
+        }
+        return world.machines.stream()
+                .anyMatch(other ->
+                        other.ring <= earlier.ring && (other.troubled.covers(update) || other.isIrregular(update)));
     }
 
     private boolean isUnderWay(Update update) {
@@ -237,28 +261,32 @@ final class RingOracle {
     /// For an installation whose rollout has never finished, when it is decided.
     void checkBatch(Machine machine, Update update) {
         int batch = machine.batch;
-        if (rebatched.contains(update.rollout) || batch == 0 || machine.irregular) {
+        if (rebatched.contains(update.rollout) || batch == 0 || machine.irregular.covers(update)) {
             return;
         }
         int soak = world.expedites.soak(
                 update.rollout, world.policy.rings().get(machine.ring).batchSoakMinutes());
         // A hotpatch with hours of its own waits only for the hotpatches of the batch before.
-        boolean passesRestarts = update.isHotpatch() && hadHotpatchHours;
+        boolean passesRestarts = update.isHotpatch() && hotpatchHours.covers(update);
         List<Machine> before = batch(machine.ring, batch - 1).stream()
                 .filter(other -> !passesRestarts || !neededRestartFor(other, update))
                 .toList();
         Predicate<Machine> soaked =
                 other -> !update.awaits(other) && (!other.has.equals(update) || other.installedAt + soak <= world.now);
+        Predicate<Machine> isExcused = other -> other.troubled.covers(update) || mayLag(other, update);
+        if (!before.stream().allMatch(isExcused)) {
+            world.coverage.judged(Coverage.Rule.BATCH_ORDER);
+        }
         check(
-                before.stream().allMatch(soaked.or(other -> other.troubled || mayLag(other, update))),
+                before.stream().allMatch(soaked.or(isExcused)),
                 "a batch waits until the one before has soaked",
                 machine,
                 update);
         check(
                 before.isEmpty()
                         || before.stream()
-                                .anyMatch(soaked.or(other -> other.irregular
-                                        || ((wasAuto || world.holdsLetRingsContinue) && other.troubled))),
+                                .anyMatch(soaked.or(other -> other.irregular.covers(update)
+                                        || ((autoGate.covers(update) || world.holdsLetRingsContinue) && other.troubled.covers(update)))),
                 "no batch is passed without a trial",
                 machine,
                 update);
@@ -274,7 +302,7 @@ final class RingOracle {
     private boolean mayLag(Machine machine, Update update) {
         return (world.policy.hasAutoGate()
                         && world.machines.stream()
-                                .anyMatch(pilot -> world.isPilot(pilot) && (pilot.troubled || !pilot.runs(update))))
+                                .anyMatch(pilot -> world.isPilot(pilot) && (pilot.troubled.covers(update) || !pilot.runs(update))))
                 || (world.schedules.windowOf(machine) != null
                         && !update.isHotpatch()
                         && world.expedites.soak(update.rollout, World.DAY) < World.DAY);

@@ -2,7 +2,7 @@ package io.hotfleet.planner.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -13,9 +13,10 @@ import org.junit.jupiter.api.Timeout;
 /// can do ([Event]). The [Oracle] checks safety after every round and every slot request, and [Recovery] checks
 /// progress at the end.
 ///
-/// A failure prints a shortened history. `-Dseed=17` runs one seed, `-Dseeds=50` the first 50, CI runs 1,000, and
-/// `-Dhotfleet.all-seeds` runs 100,000. A seed's history changes with every new kind of event, so each fault that it
-/// finds gets a directed test.
+/// A failure prints a shortened history. `-Dseed=17` runs one seed, and `-Dseeds=50 -Dfrom=200` runs 50
+/// from seed 200 on. CI runs 1,000, and `-Dhotfleet.all-seeds` runs 100,000. The test also fails if the [Coverage] shows
+/// that a rule is judged too rarely. A seed's history changes with every new kind of event, so never pin one: write each
+/// fault that it finds as a story in the package `live`.
 @Tag("seeds")
 class RolloutModelTest {
     private static final int SEEDS = Boolean.getBoolean("thorough") ? 1_000 : 30;
@@ -23,21 +24,33 @@ class RolloutModelTest {
     @Test
     @Timeout(value = 2, unit = TimeUnit.HOURS) // 100,000 histories take longer than the default allows
     void noHistoryBreaksARule() {
-        Optional<History> failing = seeds().parallel()
-                .mapToObj(History::of)
-                .filter(history -> history.run(MemoryFleetUnderTest::new).failure() != null)
+        Coverage coverage = new Coverage();
+        OptionalLong failing = seeds().parallel()
+                .filter(seed -> {
+                    History.Run run = History.of(seed).run(store(seed));
+                    coverage.add(run.world().coverage);
+                    return run.failure() != null;
+                })
                 .findFirst();
 
         if (failing.isPresent()) {
-            History shortest = failing.get().shortened(MemoryFleetUnderTest::new);
-            throw shortest.error(shortest.run(MemoryFleetUnderTest::new));
+            FleetUnderTest.Factory store = store(failing.getAsLong());
+            History shortest = History.of(failing.getAsLong()).shortened(store);
+            throw shortest.error(shortest.run(store));
         }
+        coverage.check(Coverage.Rule.GENERAL);
     }
 
     @Test
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void noMonthOfAVirtualEstateBreaksARule() {
-        seeds().parallel().forEach(seed -> new HostHistory(seed).trace(MemoryFleetUnderTest::new));
+        Coverage coverage = new Coverage();
+        seeds().parallel().forEach(seed -> {
+            HostHistory history = new HostHistory(seed);
+            history.trace(store(seed));
+            coverage.add(history.coverage());
+        });
+        coverage.check(Coverage.Rule.OF_HOSTS);
     }
 
     @Test
@@ -49,9 +62,13 @@ class RolloutModelTest {
 
     private static LongStream seeds() {
         Long one = Long.getLong("seed");
-        return one != null
-                ? LongStream.of(one)
-                : LongStream.range(
-                        0, Boolean.getBoolean("hotfleet.all-seeds") ? 100_000 : Integer.getInteger("seeds", SEEDS));
+        long first = Long.getLong("from", 0);
+        int count = Boolean.getBoolean("hotfleet.all-seeds") ? 100_000 : Integer.getInteger("seeds", SEEDS);
+        return one != null ? LongStream.of(one) : LongStream.range(first, first + count);
+    }
+
+    /// In some histories, a round decides only a few units, as in a large fleet.
+    static FleetUnderTest.Factory store(long seed) {
+        return new Dice(31 * seed + 17).oneIn(4) ? MemoryFleetUnderTest::limited : MemoryFleetUnderTest::new;
     }
 }

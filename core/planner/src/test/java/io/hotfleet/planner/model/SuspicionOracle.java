@@ -38,9 +38,14 @@ final class SuspicionOracle {
         harmed.keySet().removeIf(source -> source.rollout.equals(rollout) || source.skippedAs.equals(rollout));
     }
 
-    /// A failed check counts only until it passes, also after an undo.
+    /// A failed check counts only until it passes, also after an undo. The harm to the other machines remains.
     void recovered(Machine machine, Update source) {
-        harmed.computeIfPresent(source, (update, machines) -> machines.contains(machine) ? null : machines);
+        harmed.computeIfPresent(source, (update, machines) -> {
+            List<Machine> left = machines.stream()
+                    .filter(one -> !one.equals(machine) || HarmOracle.isHarmed(one, source))
+                    .toList();
+            return left.equals(machines) || harm.exceedsLimit(source, left::contains) ? left : List.of();
+        });
     }
 
     /// Whether there has been a block, a finding or harm that may keep the engine from appointing a pilot.
@@ -81,6 +86,9 @@ final class SuspicionOracle {
                 continue;
             }
             boolean hasHarmed = !harmed.getOrDefault(source, List.of()).isEmpty();
+            if (hasHarmed) {
+                world.coverage.judged(Coverage.Rule.SUSPICION);
+            }
             boolean found = world.monitoring.holds(source.rollout) && !world.everUndone.contains(source.rollout);
             check(
                     !(hasHarmed || found)

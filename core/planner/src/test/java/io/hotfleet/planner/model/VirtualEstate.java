@@ -1,6 +1,8 @@
 package io.hotfleet.planner.model;
 
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.machine.Command;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,12 +40,34 @@ final class VirtualEstate {
         long upAt;
         long failedAt;
         boolean isHeld;
-        boolean isPatched;
+        /// Whether it has lost power with the month's update, which nobody has accepted.
+        boolean isHarmed;
+
+        Update has;
+        Update due;
+        /// Null while it is idle.
+        Job job;
+        /// When it went down for its job; NEVER while it has not.
+        long restartedAt = Minutes.NEVER;
+
         int seq;
 
         Server(int number, String name) {
             this.number = number;
             this.name = name;
+        }
+
+        boolean isPatched() {
+            return has.equals(due);
+        }
+
+        boolean isRestarting() {
+            return restartedAt < Minutes.NEVER;
+        }
+
+        /// For Hyper-V, a virtual machine keeps running while Windows restarts inside it.
+        boolean isRunning() {
+            return up || (isRestarting() && failedAt < restartedAt);
         }
 
         boolean migrates() {
@@ -55,6 +79,10 @@ final class VirtualEstate {
             return name;
         }
     }
+
+    /// @param command null if another tool does the work
+    /// @param update null for a plain restart
+    record Job(Command command, Command.Action action, Update update, boolean restart, long begun, long installedAt) {}
 
     enum Kind {
         CLUSTER,

@@ -4,6 +4,7 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.restart.FleetHold;
@@ -28,6 +29,7 @@ final class World {
     static final int DAY = 1_440;
 
     final Vendor vendor = new Vendor();
+    final Coverage coverage = new Coverage();
     final Monitoring monitoring = new Monitoring(this);
     final Requests requests = new Requests(this);
     final OtherUpdates others = new OtherUpdates(this);
@@ -128,6 +130,13 @@ final class World {
                 in.state().rollouts().kept(rollout.key().id()).orElseThrow().total());
     }
 
+    Marks marks(Machine machine) {
+        return fleet.with(in -> in.state()
+                .lockNodes(List.of(machine.number))
+                .get(machine.number)
+                .marks());
+    }
+
     List<Problem> problems() {
         return fleet.with(Problems::of);
     }
@@ -138,6 +147,11 @@ final class World {
 
     boolean isPilot(int ring) {
         return Set.of("test", "pilot").contains(policy.ringName(ring));
+    }
+
+    /// Of several rings with a share, only the first has pilots.
+    boolean isInLaterWave(Machine machine) {
+        return machine.ring > 0 && policy.rings().get(machine.ring - 1).sharePercent() > 0;
     }
 
     /// Whether a test ring names it, or a machine that waits for it.
@@ -230,16 +244,16 @@ final class World {
 
     /// @param command may have an exception from a freeze; or null
     boolean isHeld(Machine machine, Command command) {
-        return paused
-                || schedules.isFrozenFor(machine, now, command)
-                || backups.holds(machine)
-                || holds.values().stream()
-                        .anyMatch(hold -> (hold.until() == null || Minutes.of(hold.until()) > now)
-                                && (machine.unit().equals(hold.cluster())
-                                        || machine.name.equals(hold.machine())
-                                        || (hold.exceptMachine() != null && !machine.name.equals(hold.exceptMachine()))
-                                        || (machine.ring >= 0
-                                                && policy.ringName(machine.ring).equals(hold.ring()))));
+        return paused || schedules.isFrozenFor(machine, now, command) || backups.holds(machine) || isOnHold(machine);
+    }
+
+    boolean isOnHold(Machine machine) {
+        return holds.values().stream()
+                .anyMatch(hold -> (hold.until() == null || Minutes.of(hold.until()) > now)
+                        && (machine.unit().equals(hold.cluster())
+                                || machine.name.equals(hold.machine())
+                                || (hold.exceptMachine() != null && !machine.name.equals(hold.exceptMachine()))
+                                || (machine.ring >= 0 && policy.ringName(machine.ring).equals(hold.ring()))));
     }
 
     /// Whether the user has placed a hold or a freeze on the machine's ring that is not over.
