@@ -19,7 +19,7 @@ abstract class MachineDecision extends RolloutCommand.Steer {
                 names = "--machine",
                 paramLabel = "MACHINE",
                 split = ",",
-                description = "the machines (default: all unhealthy ones, and pilots that are down)")
+                description = "the machines (default: all unhealthy ones, and pilots that are down or missing)")
         private List<String> machines = new ArrayList<>();
 
         @Override

@@ -217,7 +217,7 @@ class RolloutResource {
     @Operation(
             summary = "Accept machines that block a rollout",
             description = "What is wrong with them no longer counts, and their ring does not wait for them. Without"
-                    + " `machine`, all unhealthy machines and all pilots that are down are accepted.")
+                    + " `machine`, all unhealthy machines and all pilots that are down or missing are accepted.")
     public RestResponse<RolloutView> accept(
             @Valid @BeanParam SteeredRollout target,
             @RestQuery @Size(max = MACHINES_MAX) List<String> machine,

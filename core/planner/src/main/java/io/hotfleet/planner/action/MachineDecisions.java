@@ -80,6 +80,16 @@ public record MachineDecisions(LiveContext in, UnitReader reader, Rollout rollou
                 Mark.Ruling.EXCUSED);
     }
 
+    /// Accepts the pilots and stand-ins that have failed or lost their window, if the rollout shows that it lacks one.
+    boolean acceptMissingPilots() {
+        if (rollout.waiting() == null || rollout.waiting().code() != WaitCode.PILOT_MISSING) {
+            return false;
+        }
+        List<Integer> missing =
+                find(count.units(tally -> tally.absent() + tally.failed() > 0), UnitProgress::isMissingPilot);
+        return accept(missing.stream().map(in.topology()::machine).toList());
+    }
+
     boolean accept(List<Member> members) {
         boolean excused = mark(among(members, MachineDecisions::isAwaited), Mark.Ruling.EXCUSED);
         boolean accepted = mark(

@@ -83,12 +83,13 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
     /// What is wrong with these machines no longer counts, and their ring does not wait for them. They still get the
     /// update when they can.
     ///
-    /// @param names empty for all machines that are unhealthy, and all pilots that are down
+    /// @param names empty for all machines that are unhealthy, and all pilots that are down or missing
     public Rollout accept(List<String> names) {
         MachineDecisions machines = MachineDecisions.of(in, before);
         if (names.isEmpty()) {
             boolean unhealthy = machines.acceptUnhealthy();
-            boolean excused = machines.excuseUnreachable();
+            boolean excused = machines.acceptMissingPilots();
+            excused |= machines.excuseUnreachable();
             boolean changed = machines.abandonAccepted() || excused || unhealthy;
             if (changed) {
                 machines.acceptFailed();

@@ -184,6 +184,14 @@ public record UnitProgress(
         return members().stream().flatMap(this::incidents).toList();
     }
 
+    /// Whether it is to try the update for others, but has failed or lost its window.
+    public boolean isMissingPilot(Member member) {
+        Blame blame = new Blame(this, member);
+        Stage stage = stage(member);
+        boolean isOut = stage == Stage.PENDING ? blame.isAbsent() : stage == Stage.FAILED || stage == Stage.GIVEN_UP;
+        return isOut && (reader.in().policy().isPilotRing(unit().ring()) || blame.isAhead());
+    }
+
     /// Whether the machine's next step towards the rollout's update is a restart.
     public boolean needsRestart(Member member) {
         return offer != null

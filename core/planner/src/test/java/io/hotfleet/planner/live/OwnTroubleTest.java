@@ -2,6 +2,7 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.Consumer;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
@@ -189,6 +190,21 @@ class OwnTroubleTest extends FleetStory {
         assertThat(counts(FEBRUARY).done()).isZero();
         steer(FEBRUARY).accept(ring(0));
         workWithout(DAY, this::fail, "test-1", "test-2");
+        assertThat(counts(FEBRUARY).done()).isEqualTo(6);
+    }
+
+    @Test
+    void theAcceptThatAMissingPilotOffersNeedsNoNames() {
+        tested(AUTO);
+        settle();
+        fail("test-1");
+        Consumer<String> defer = machine -> answer(machine, Outcome.DEFERRED, "the disk is full");
+        workWithout(Duration.ofHours(14), defer, "test-2");
+        assertThat(status(FEBRUARY)).isEqualTo("HELD PILOT_MISSING");
+
+        steer(FEBRUARY).accept(List.of());
+        workWithout(Duration.ofHours(6), defer, "test-2");
+
         assertThat(counts(FEBRUARY).done()).isEqualTo(6);
     }
 

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.planner.wait.WaitCode;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
@@ -211,6 +212,7 @@ record Operator(World world) {
 
     /// @param machines none for the actions that concern the whole rollout
     void steer(String rollout, Action action, List<Machine> machines) {
+        Predicate<Machine> isMissingPilot = missingPilots(rollout);
         boolean done = world.fleet.steer(
                 rollout, action, machines.stream().map(machine -> machine.name).toList());
         world.log(action, rollout, machines, done ? "" : "is refused");
@@ -257,7 +259,7 @@ record Operator(World world) {
                 world.suspicions.decided(rollout);
                 tolerate(machines.isEmpty() ? world.machines : machines, rollout);
                 world.machines.stream()
-                        .filter(machine -> machines.isEmpty() ? mayBeUnhealthy(machine) : machines.contains(machine))
+                        .filter(machine -> machines.isEmpty() ? mayBeUnhealthy(machine) || isMissingPilot.test(machine) : machines.contains(machine))
                         .forEach(machine -> excuse(machine, rollout));
                 // A cumulative update is judged anew if an undo gives it a rollout of its own.
                 // After an undo or a harmed machine's retirement, the others stay affected until a cure or a resume.
@@ -291,6 +293,17 @@ record Operator(World world) {
     /// A machine that has the update can be skipped only if it is unhealthy or lacks an other update.
     private boolean isShownAsSkipped(Machine machine, String rollout) {
         return world.marks(machine).has(Mark.Ruling.SKIPPED, rollout);
+    }
+
+    /// The pilots and stand-ins with trouble of their own, if the rollout shows that it lacks one.
+    private Predicate<Machine> missingPilots(String id) {
+        return world.rollouts().stream()
+                .filter(rollout -> rollout.key().id().value().equals(id))
+                .filter(rollout -> rollout.waiting() != null && rollout.waiting().code() == WaitCode.PILOT_MISSING)
+                .findFirst()
+                .<Predicate<Machine>>map(rollout -> machine -> machine.troubled.lasts()
+                        && (world.isPilot(machine) || rollout.clearance().ahead().contains(machine.number)))
+                .orElse(machine -> false);
     }
 
     private boolean mayBeUnhealthy(Machine machine) {
