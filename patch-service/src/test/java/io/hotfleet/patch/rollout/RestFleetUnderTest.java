@@ -28,8 +28,8 @@ import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.Reason;
-import io.hotfleet.planner.model.FleetUnderTest.StepVerdict;
 import io.hotfleet.planner.model.FleetUnderTest;
+import io.hotfleet.planner.model.FleetUnderTest.StepVerdict;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.FleetDeclaration;
 import io.hotfleet.planner.registry.Membership;
@@ -151,8 +151,15 @@ final class RestFleetUnderTest implements FleetUnderTest {
                 Map.of(
                         "vms",
                         vms.stream()
-                                .map(vm ->
-                                        Map.of("name", vm.name(), "running", vm.running(), "clustered", vm.clustered(), "autoStart", !vm.staysOff()))
+                                .map(vm -> Map.of(
+                                        "name",
+                                        vm.name(),
+                                        "running",
+                                        vm.running(),
+                                        "clustered",
+                                        vm.clustered(),
+                                        "autoStart",
+                                        !vm.staysOff()))
                                 .toList()));
     }
 

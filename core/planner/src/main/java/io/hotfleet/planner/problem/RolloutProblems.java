@@ -18,13 +18,16 @@ import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Finds the problems of one rollout as a whole.
@@ -144,6 +147,24 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
         return problem.partOf(rollout.key().id()).suspecting(own.suspects()).offering(own.decisions());
     }
 
+    /// The rollout in which an operator decides about the peer or `first` machine that this one waits for. That may be
+    /// another month's or product's. The reason has its id as an argument, or else its update.
+    private RolloutProblems ofAwaitedMachine(Waiting waiting) {
+        List<Rollout> all = actions.get().all();
+        Message reason = waiting.message();
+        Predicate<Rollout> hasNamedUpdate =
+                one -> one.releases(in.plan()).stream().anyMatch(release -> reason.mentions(release.kb()));
+        return all.stream()
+                .filter(one -> reason.mentions(one.key().id().value()))
+                .max(Comparator.comparingInt(one -> one.key().id().value().length()))
+                .or(() -> Stream.concat(Stream.of(rollout), all.stream())
+                        .filter(hasNamedUpdate)
+                        .findFirst())
+                .filter(other -> !other.key().equals(rollout.key()))
+                .map(other -> new RolloutProblems(in, other, () -> RolloutActions.of(in, other, all)))
+                .orElse(this);
+    }
+
     private boolean isHeldForSuspicion() {
         return rollout.state() instanceof RolloutState.Held
                 && rollout.waiting() != null
@@ -209,13 +230,19 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
         Clearance.Suspicion suspicion = rollout.clearance().suspicion();
         return Optional.of(
                 switch (code) {
-                    case UNHEALTHY, UNHEALTHY_PEER, RETRY -> asHarm(problem);
+                    case UNHEALTHY, RETRY -> asHarm(problem);
+                    case UNHEALTHY_PEER -> ofAwaitedMachine(waiting).asHarm(problem);
                     case SUSPECTED_UPDATE ->
                         (lacksPilots() ? problem.noting(ProblemText.NO_PILOTS_LEFT.of()) : problem)
                                 .partOf(suspicion == null ? null : new RolloutId(suspicion.source()))
                                 .offering(actions.get().decisions());
                     case PILOT_MISSING -> problem.offering(actions.get().decisions());
-                    case ORDER_FAILED -> problem.offering(actions.get().only(ActionKind.SKIP, ActionKind.OFFER));
+                    case ORDER_FAILED -> {
+                        // The other rollout may have finished without that machine.
+                        RolloutActions theirs =
+                                ofAwaitedMachine(waiting).actions.get();
+                        yield problem.offering(theirs.action(ActionKind.SKIP)).offering(theirs.only(ActionKind.OFFER));
+                    }
                     case RELEASE_REMOVED, REMOVAL_FAILED ->
                         problem.offering(actions.get().only(ActionKind.ABORT));
                     default -> problem;

@@ -2,7 +2,6 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.function.Consumer;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
@@ -16,6 +15,7 @@ import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.topology.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /// A server's own trouble delays only that server, and weak evidence ends with its cause.

@@ -2,11 +2,9 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Combinations of hosts and guests that only one in thousands of random histories has.

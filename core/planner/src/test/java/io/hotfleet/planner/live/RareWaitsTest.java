@@ -3,6 +3,8 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
@@ -168,6 +170,35 @@ class RareWaitsTest extends FleetStory {
     }
 
     @Test
+    void aWaitForAHarmedPeerWithAnotherProductOffersToAcceptItInThatRollout() {
+        create("'failureGate': {'number': 5}");
+        servers("web", 1);
+        older("old-1", null);
+        fleet.register(new MachineGroup("pair", MachineGroup.Kind.GENERAL, List.of("web-1", "old-1")));
+        hold("web-1");
+        work();
+        crash("old-1");
+        fleet.lift("freeze");
+        settle();
+        assertThat(status(FEBRUARY)).isEqualTo("HELD UNHEALTHY_PEER");
+
+        assertThat(rolloutsOffered("UNHEALTHY_PEER", ActionKind.ACCEPT)).containsExactly(OLDER_FEBRUARY);
+    }
+
+    @Test
+    void aWaitForAFailedFirstWithAnotherProductOffersToSkipItInThatRollout() {
+        create("'order': [{'first': ['old-1'], 'then': ['web-1']}]");
+        servers("web", 1);
+        older("old-1", null);
+        workWithout(Duration.ofDays(5), machine -> answer(machine, Outcome.FAILED, "0x80073712"), "old-1");
+
+        assertThat(status(FEBRUARY)).isEqualTo("HELD ORDER_FAILED");
+        assertThat(rolloutsOffered("ORDER_FAILED", ActionKind.SKIP)).containsExactly(OLDER_FEBRUARY);
+        steer(OLDER_FEBRUARY).skip(List.of("old-1"));
+        assertThat(work()).containsExactly("web-1 " + HOTPATCH);
+    }
+
+    @Test
     void anOtherUpdateThatIsReportedAfterARestoreIsNotInstalledAgain() {
         create("'otherUpdates': 'install'");
         servers("web", 1);
@@ -198,6 +229,15 @@ class RareWaitsTest extends FleetStory {
         settle(MONTH);
 
         assertThat(work()).containsExactly("web-1 " + MARCH_CUMULATIVE + " restart");
+    }
+
+    private List<String> rolloutsOffered(String problem, ActionKind kind) {
+        return Problems.of(fleet.context()).stream()
+                .filter(one -> one.id().equals(problem))
+                .flatMap(one -> one.actions().stream())
+                .filter(action -> action.kind() == kind)
+                .map(action -> action.names().get("rollout"))
+                .toList();
     }
 
     private List<String> problems() {

@@ -62,7 +62,8 @@ class ActionModelTest {
 
     @Test
     void eachOfferedActionSucceedsAndEveryWaitForAPersonHasAWayOut() {
-        for (int seed = 0; seed < Integer.getInteger("seeds", 50); seed++) {
+        int first = Integer.getInteger("from", 0);
+        for (int seed = first; seed < first + Integer.getInteger("seeds", 50); seed++) {
             seen.clear();
             History history = History.of(seed);
             History.Run run = history.run(MemoryFleetUnderTest::new, world -> {
@@ -103,8 +104,26 @@ class ActionModelTest {
         }
     }
 
+    /// If the problem lists no machines, the operator names those that its cause mentions.
+    private static List<String> namesFor(InMemoryLiveFleet fleet, Problem problem, Action action) {
+        if (!problem.names().isEmpty() || action.kind() != ActionKind.SKIP) {
+            return problem.names();
+        }
+        String product = fleet.steer(new RolloutId(action.names().get("rollout")), REMARK)
+                .before()
+                .key()
+                .product();
+        return fleet.model()
+                .topology()
+                .machines()
+                .filter(member -> member.product().equals(product))
+                .map(Member::name)
+                .filter(problem.cause()::mentions)
+                .toList();
+    }
+
     private void checkEffect(InMemoryLiveFleet fleet, Problem problem, Action action) {
-        InMemoryLiveFleet copy = after(fleet, action, problem.names());
+        InMemoryLiveFleet copy = after(fleet, action, namesFor(fleet, problem, action));
         boolean leavesFleet = action.kind() == ActionKind.IMPORT_RELEASES
                 || action.view("lab").method().equals("GET")
                 || action.kind() == ActionKind.RECORD_CLAIMS;
@@ -173,6 +192,10 @@ class ActionModelTest {
         if (standstills.contains(problem.kind()) || problem.id().equals("SUSPECTED_UPDATE")) {
             check(!problem.actions().isEmpty(), "a standstill offers an action", problem);
             InMemoryLiveFleet copy = after(fleet, problem.actions().getLast(), problem.names());
+            if (problem.actions().getLast().kind() == ActionKind.UNDO_NOW) {
+                // A request takes effect in the next round.
+                copy.settle();
+            }
             check(
                     Problems.of(copy.context()).stream()
                             .noneMatch(later -> later.key().equals(problem.key())),

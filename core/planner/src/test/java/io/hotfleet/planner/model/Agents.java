@@ -6,8 +6,8 @@ import io.hotfleet.planner.action.AgentModes;
 import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Node;
-import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.model.FleetUnderTest.StepVerdict;
@@ -100,7 +100,10 @@ record Agents(World world, Oracle oracle) {
         NodeReport deferral = new NodeReport(
                 machine.number, ++machine.seq, at, command.id(), command.kb(), Outcome.DEFERRED, null, 0, 0, 0, null);
         machine.lastReport = deferral.restated(
-                command.id(), Outcome.DEFERRED, "withdrawn", new ReportMeaning(ReportMeaning.ReportCode.WITHDRAWN, null, null));
+                command.id(),
+                Outcome.DEFERRED,
+                "withdrawn",
+                new ReportMeaning(ReportMeaning.ReportCode.WITHDRAWN, null, null));
         world.fleet.report(machine.lastReport, true);
     }
 

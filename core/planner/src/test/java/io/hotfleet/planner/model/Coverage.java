@@ -71,7 +71,8 @@ final class Coverage {
             return;
         }
         for (Rule rule : rules) {
-            long least = Math.max(cases.getOrDefault(rule, 0L) * rule.percentMin / 100, histories / rule.historiesPerJudgementMax);
+            long least = Math.max(
+                    cases.getOrDefault(rule, 0L) * rule.percentMin / 100, histories / rule.historiesPerJudgementMax);
             assertThat(judgements.getOrDefault(rule, 0L))
                     .as("%s is judged too rarely: %s", rule, this)
                     .isGreaterThanOrEqualTo(histories < HISTORIES_FOR_FULL_LIMITS ? least / 2 : least);

@@ -141,7 +141,9 @@ record Event(Kind kind, long seed) {
             case WAKE_ALL -> simulation.checkNothingSleeps();
             case OUTAGE -> simulation.outage(dice.of(1, 15, 200));
             case SWITCH_OFF ->
-                machine.apply(one -> !one.off && !one.isDownloading && (one.work == null || one.agent != Machine.Agent.SILENT))
+                machine.apply(one -> !one.off
+                                && !one.isDownloading
+                                && (one.work == null || one.agent != Machine.Agent.SILENT))
                         .ifPresent(one -> agents.switchOff(one, dice.oneIn(2)));
             case SWITCH_ON -> machine.apply(one -> one.off).ifPresent(agents::switchOn);
             case RESTART ->

@@ -126,7 +126,8 @@ final class FixExpedites {
                 && !machine.isIrregular(update)
                 && !pilots.isEmpty()
                 && pilots.stream()
-                        .noneMatch(pilot -> pilot.troubled.covers(update) || pilot.isIrregular(update) || !update.awaits(pilot));
+                        .noneMatch(pilot ->
+                                pilot.troubled.covers(update) || pilot.isIrregular(update) || !update.awaits(pilot));
         Violation.check(
                 shortest.isEmpty()
                         || !needsTrial

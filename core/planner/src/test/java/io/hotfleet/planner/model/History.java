@@ -107,7 +107,10 @@ public final class History {
             }
             for (Event event : events) {
                 for (Feature feature : features) {
-                    happen(feature, simulation, new Dice(event.seed() + feature.name().hashCode()));
+                    happen(
+                            feature,
+                            simulation,
+                            new Dice(event.seed() + feature.name().hashCode()));
                 }
                 event.happen(simulation);
                 afterEvent.accept(simulation.world);

@@ -193,9 +193,10 @@ public final class HostHistory {
     /// An idle fleet skips to its window, unless an operator may want work before then.
     private long nextMinute() {
         idleSteps = world.isIdle() ? idleSteps + 1 : 0;
-        boolean mayWorkEarly = world.hasAny(Feature.EXPEDITES, Feature.REQUESTS)
-                && (idleSteps < 8 || oracle.awaitsRequestedRestart());
+        boolean mayWorkEarly =
+                world.hasAny(Feature.EXPEDITES, Feature.REQUESTS) && (idleSteps < 8 || oracle.awaitsRequestedRestart());
         boolean skips = idleSteps > 0 && !mayWorkEarly && !world.isWindowOpen();
-        return Math.max(world.now + STEP_MINUTES, skips ? world.window.at(world.now).start() : 0);
+        return Math.max(
+                world.now + STEP_MINUTES, skips ? world.window.at(world.now).start() : 0);
     }
 }

@@ -131,15 +131,16 @@ final class HostOperator {
 
     private Stream<Consent> consentsTo(Server server) {
         return consents.stream()
-                .filter(consent -> consent.servers().contains(server) && consent.covers().test(server.job));
+                .filter(consent ->
+                        consent.servers().contains(server) && consent.covers().test(server.job));
     }
 
     private void toggleHold(Server server) {
         server.isHeld = !server.isHeld;
         world.log(server, "on hold:", server.isHeld);
         if (server.isHeld) {
-            world.fleet.hold(
-                    new FleetHold(server.name, null, null, null, "test", Minutes.instant(world.now), null, server.name));
+            world.fleet.hold(new FleetHold(
+                    server.name, null, null, null, "test", Minutes.instant(world.now), null, server.name));
         } else {
             world.fleet.lift(server.name);
         }
@@ -190,10 +191,12 @@ final class HostOperator {
         String id = "r" + ++decisions;
         MachineRequest preview =
                 world.fleet.with(in -> new MachineRequests(in).preview(id, scope, CONSENT_MINUTES, REMARK));
-        world.fleet.with(in -> new MachineRequests(in).submit(id, scope, CONSENT_MINUTES, preview.fingerprint(), REMARK));
+        world.fleet.with(
+                in -> new MachineRequests(in).submit(id, scope, CONSENT_MINUTES, preview.fingerprint(), REMARK));
         List<Server> confirmed = world.estate.servers.stream()
                 .filter(server -> preview.parts().stream()
-                        .anyMatch(part -> part.machine().equals(server.name) && !part.steps().isEmpty()))
+                        .anyMatch(part -> part.machine().equals(server.name)
+                                && !part.steps().isEmpty()))
                 .toList();
         world.log("request", scope.action(), confirmed, scope.passFreeze() ? "in the freeze" : "");
         if (isRestart) {

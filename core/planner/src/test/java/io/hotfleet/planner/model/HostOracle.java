@@ -20,7 +20,8 @@ record HostOracle(HostWorld world, HostOperator operator) {
     private static final int UNNOTICED_MINUTES = World.HEARTBEAT_MINUTES;
 
     /// What a freeze or a restore shows. Either also makes an agent return a command that it has begun.
-    private static final Set<ProblemKind> WAITS = Set.of(ProblemKind.BLOCKED, ProblemKind.HELD, ProblemKind.RESTORED, ProblemKind.DEFERRED);
+    private static final Set<ProblemKind> WAITS =
+            Set.of(ProblemKind.BLOCKED, ProblemKind.HELD, ProblemKind.RESTORED, ProblemKind.DEFERRED);
 
     /// The machine goes down now, with Hotfleet's permission.
     void checkRestart(Server machine) {
@@ -56,7 +57,10 @@ record HostOracle(HostWorld world, HostOperator operator) {
                     guest);
         }
         check(!machine.isHeld, "a hold stops a restart", machine);
-        check(!operator.isFrozen(machine) || operator.permitsDuringFreeze(machine), "a freeze stops a restart", machine);
+        check(
+                !operator.isFrozen(machine) || operator.permitsDuringFreeze(machine),
+                "a freeze stops a restart",
+                machine);
         if (down.size() > 1) {
             noteRestartOfHost(machine);
         }
@@ -65,7 +69,8 @@ record HostOracle(HostWorld world, HostOperator operator) {
     private void noteRestartOfHost(Server host) {
         world.coverage.judged(
                 switch (host.job.action()) {
-                    case INSTALL -> host.due.isCumulative() ? Coverage.Rule.HOST_IN_HOTPATCH_MONTH : Coverage.Rule.HOST_UPDATE;
+                    case INSTALL ->
+                        host.due.isCumulative() ? Coverage.Rule.HOST_IN_HOTPATCH_MONTH : Coverage.Rule.HOST_UPDATE;
                     case UNINSTALL -> Coverage.Rule.HOST_UNDO;
                     case FIX -> Coverage.Rule.HOST_REQUEST;
                 });
@@ -78,10 +83,17 @@ record HostOracle(HostWorld world, HostOperator operator) {
     void checkBegin(Server machine) {
         Job job = machine.job;
         check(!machine.isHeld && !operator.awaitsState(machine), "a held machine begins nothing", machine);
-        check(world.isWindowOpen() || operator.permitsOutsideWindow(machine), "work begins only in the window", machine);
-        check(!operator.isFrozen(machine) || operator.permitsDuringFreeze(machine), "nothing begins in a freeze", machine);
+        check(
+                world.isWindowOpen() || operator.permitsOutsideWindow(machine),
+                "work begins only in the window",
+                machine);
+        check(
+                !operator.isFrozen(machine) || operator.permitsDuringFreeze(machine),
+                "nothing begins in a freeze",
+                machine);
         switch (job.action()) {
-            case FIX -> check(operator.toRestart.contains(machine), "a plain restart was requested, and happens once", machine);
+            case FIX ->
+                check(operator.toRestart.contains(machine), "a plain restart was requested, and happens once", machine);
             case UNINSTALL -> check(machine.has.equals(world.undone), "only an undo removes an update", machine);
             case INSTALL -> {
                 check(!job.update().equals(world.undone), "an undone update does not spread", machine);
@@ -146,7 +158,8 @@ record HostOracle(HostWorld world, HostOperator operator) {
                             && server.due.isHotpatch()
                             && !world.has(Feature.EXTERNAL_INSTALLER);
                     return needsOnlyHotpatch
-                            || ((isPending || operator.toRestart.contains(server)) && !world.estate.mustNotRestart(server));
+                            || ((isPending || operator.toRestart.contains(server))
+                                    && !world.estate.mustNotRestart(server));
                 })
                 .toList();
     }

@@ -64,8 +64,8 @@ final class HostWorld {
             vendor.publishMonth();
         }
         now = vendor.newest().appears + 60;
-        Update previous =
-                vendor.newest(update -> update.appears < vendor.newest().appears).orElseThrow();
+        Update previous = vendor.newest(update -> update.appears < vendor.newest().appears)
+                .orElseThrow();
         for (Server server : estate.servers) {
             server.has = previous;
             server.due = has(Feature.HOTPATCH_MONTH) && dice.oneIn(2)
@@ -95,7 +95,8 @@ final class HostWorld {
     }
 
     String ringOf(Server server) {
-        return policy.ringName(fleet.with(in -> in.topology().unitOf(server.number).ring()));
+        return policy.ringName(
+                fleet.with(in -> in.topology().unitOf(server.number).ring()));
     }
 
     List<Problem> problems() {

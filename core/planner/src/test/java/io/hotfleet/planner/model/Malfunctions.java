@@ -104,7 +104,11 @@ final class Malfunctions {
             }
             if (beginsToCount(machine)) {
                 failingSince.put(machine, Minutes.NEVER);
-                add(machine, machine.work.update(), Machine.Sign.FAILED_CHECK, !machine.waived.covers(machine.work.update()));
+                add(
+                        machine,
+                        machine.work.update(),
+                        Machine.Sign.FAILED_CHECK,
+                        !machine.waived.covers(machine.work.update()));
             }
             Update reverted = revertedAgain.remove(machine);
             if (reverted != null && machine.ring == 0 && world.isPilot(machine) && !machine.has.equals(reverted)) {

@@ -1,6 +1,5 @@
 package io.hotfleet.planner.model;
 
-import io.hotfleet.planner.wait.WaitCode;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
@@ -13,6 +12,7 @@ import io.hotfleet.planner.model.FleetUnderTest.Action;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -259,7 +259,9 @@ record Operator(World world) {
                 world.suspicions.decided(rollout);
                 tolerate(machines.isEmpty() ? world.machines : machines, rollout);
                 world.machines.stream()
-                        .filter(machine -> machines.isEmpty() ? mayBeUnhealthy(machine) || isMissingPilot.test(machine) : machines.contains(machine))
+                        .filter(machine -> machines.isEmpty()
+                                ? mayBeUnhealthy(machine) || isMissingPilot.test(machine)
+                                : machines.contains(machine))
                         .forEach(machine -> excuse(machine, rollout));
                 // A cumulative update is judged anew if an undo gives it a rollout of its own.
                 // After an undo or a harmed machine's retirement, the others stay affected until a cure or a resume.
@@ -299,15 +301,20 @@ record Operator(World world) {
     private Predicate<Machine> missingPilots(String id) {
         return world.rollouts().stream()
                 .filter(rollout -> rollout.key().id().value().equals(id))
-                .filter(rollout -> rollout.waiting() != null && rollout.waiting().code() == WaitCode.PILOT_MISSING)
+                .filter(rollout ->
+                        rollout.waiting() != null && rollout.waiting().code() == WaitCode.PILOT_MISSING)
                 .findFirst()
                 .<Predicate<Machine>>map(rollout -> machine -> machine.troubled.lasts()
-                        && (world.isPilot(machine) || rollout.clearance().ahead().contains(machine.number)))
+                        && (world.isPilot(machine)
+                                || rollout.clearance().ahead().contains(machine.number)))
                 .orElse(machine -> false);
     }
 
     private boolean mayBeUnhealthy(Machine machine) {
-        return !machine.evidence.isEmpty() || !machine.isIdle() || world.isMissing(machine) || machine.waitedInLastRound;
+        return !machine.evidence.isEmpty()
+                || !machine.isIdle()
+                || world.isMissing(machine)
+                || machine.waitedInLastRound;
     }
 
     private void tolerate(List<Machine> machines, String rollout) {

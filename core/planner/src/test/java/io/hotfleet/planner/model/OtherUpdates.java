@@ -266,20 +266,20 @@ final class OtherUpdates {
             world.coverage.judged(Coverage.Rule.OTHER_UPDATE_ORDER);
         }
         for (Machine earlier : goingFirst) {
-                check(!isOwed(earlier, other), "earlier rings get an other update first", earlier, machine, other.kb);
-                check(
-                        other.having.getOrDefault(earlier, 0L)
-                                        + world.expedites.soak(
-                                                machine.has.rollout,
-                                                world.policy
-                                                        .rings()
-                                                        .get(earlier.ring)
-                                                        .soakMinutes())
-                                <= world.now,
-                        "earlier rings soak with an other update",
-                        earlier,
-                        machine,
-                        other.kb);
+            check(!isOwed(earlier, other), "earlier rings get an other update first", earlier, machine, other.kb);
+            check(
+                    other.having.getOrDefault(earlier, 0L)
+                                    + world.expedites.soak(
+                                            machine.has.rollout,
+                                            world.policy
+                                                    .rings()
+                                                    .get(earlier.ring)
+                                                    .soakMinutes())
+                            <= world.now,
+                    "earlier rings soak with an other update",
+                    earlier,
+                    machine,
+                    other.kb);
         }
     }
 

@@ -33,7 +33,8 @@ final class PilotOracle {
                 check(
                         !machine.evidence.isEmpty()
                                 || machine.work != null
-                                || (mayStandIn(machine, rollout) && rollout.clearance().suspicion() == null),
+                                || (mayStandIn(machine, rollout)
+                                        && rollout.clearance().suspicion() == null),
                         "only harmed machines and stand-ins go ahead",
                         machine);
             }
@@ -48,7 +49,9 @@ final class PilotOracle {
                         .anyMatch(other ->
                                 other.sharesRoleWith(machine) && !other.unit().equals(machine.unit()))
                 && world.machines.stream()
-                        .anyMatch(other -> world.isPilot(other) ? other.troubled.hasAppliedSince(rollout.appeared()) : cannotBecomePilot(other));
+                        .anyMatch(other -> world.isPilot(other)
+                                ? other.troubled.hasAppliedSince(rollout.appeared())
+                                : cannotBecomePilot(other));
     }
 
     private boolean cannotBecomePilot(Machine machine) {
@@ -147,7 +150,8 @@ final class PilotOracle {
     /// A later wave gets no stand-ins.
     private boolean isPassedWave(Machine machine, Update update) {
         return world.isInLaterWave(machine)
-                && world.machines.stream().anyMatch(other -> other.ring <= machine.ring && other.troubled.covers(update));
+                && world.machines.stream()
+                        .anyMatch(other -> other.ring <= machine.ring && other.troubled.covers(update));
     }
 
     private boolean isFree(Update update) {

@@ -97,7 +97,9 @@ final class RingOracle {
                                 world.claimedNodes(machine),
                                 ChosenRings.firsts(world, machine))
                         .flatMap(List::stream)
-                        .anyMatch(other -> world.isMissing(other) || other.reportOnly || other.failed.stream().anyMatch(other::lacks));
+                        .anyMatch(other -> world.isMissing(other)
+                                || other.reportOnly
+                                || other.failed.stream().anyMatch(other::lacks));
     }
 
     private void move(Topology topology) {
@@ -189,7 +191,8 @@ final class RingOracle {
         boolean hasPilots = world.machines.stream().anyMatch(other -> world.isPilot(other) && other.runs(update));
         for (Machine earlier : world.machines) {
             boolean goesFirst = earlier.runs(update)
-                    || (!isInAHurry && update.rollout.equals(update.skippedAs)
+                    || (!isInAHurry
+                            && update.rollout.equals(update.skippedAs)
                             && (ChosenRings.named(world, machine) >= 0 || (!hasPilots && world.isPilot(earlier))));
             if (earlier.ring >= machine.ring || !goesFirst || isDelayed(earlier, update)) {
                 continue;
@@ -286,7 +289,8 @@ final class RingOracle {
                 before.isEmpty()
                         || before.stream()
                                 .anyMatch(soaked.or(other -> other.irregular.covers(update)
-                                        || ((autoGate.covers(update) || world.holdsLetRingsContinue) && other.troubled.covers(update)))),
+                                        || ((autoGate.covers(update) || world.holdsLetRingsContinue)
+                                                && other.troubled.covers(update)))),
                 "no batch is passed without a trial",
                 machine,
                 update);
@@ -302,7 +306,8 @@ final class RingOracle {
     private boolean mayLag(Machine machine, Update update) {
         return (world.policy.hasAutoGate()
                         && world.machines.stream()
-                                .anyMatch(pilot -> world.isPilot(pilot) && (pilot.troubled.covers(update) || !pilot.runs(update))))
+                                .anyMatch(pilot ->
+                                        world.isPilot(pilot) && (pilot.troubled.covers(update) || !pilot.runs(update))))
                 || (world.schedules.windowOf(machine) != null
                         && !update.isHotpatch()
                         && world.expedites.soak(update.rollout, World.DAY) < World.DAY);

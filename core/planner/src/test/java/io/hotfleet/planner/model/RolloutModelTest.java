@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Timeout;
 /// can do ([Event]). The [Oracle] checks safety after every round and every slot request, and [Recovery] checks
 /// progress at the end.
 ///
-/// A failure prints a shortened history. `-Dseed=17` runs one seed, and `-Dseeds=50 -Dfrom=200` runs 50
-/// from seed 200 on. CI runs 1,000, and `-Dhotfleet.all-seeds` runs 100,000. The test also fails if the [Coverage] shows
-/// that a rule is judged too rarely. A seed's history changes with every new kind of event, so never pin one: write each
-/// fault that it finds as a story in the package `live`.
+/// A failure prints a shortened history. `-Dseed=17` runs one seed, and `-Dseeds=50 -Dfrom=200` runs 50 from seed 200
+/// on. CI runs 1,000, and `-Dhotfleet.all-seeds` runs 100,000. The test also fails if the [Coverage] shows that a rule
+/// is judged too rarely. A seed's history changes with every new kind of event, so never pin one: write each fault that
+/// it finds as a story in the package `live`.
 @Tag("seeds")
 class RolloutModelTest {
     private static final int SEEDS = Boolean.getBoolean("thorough") ? 1_000 : 30;

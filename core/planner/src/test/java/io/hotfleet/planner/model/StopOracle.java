@@ -42,7 +42,9 @@ record StopOracle(World world) {
     }
 
     private boolean mayBeStopped(Machine machine, Command command) {
-        if (world.isHeld(machine) || world.retirements.holds(machine) || !world.fleet.feed().contains(command)) {
+        if (world.isHeld(machine)
+                || world.retirements.holds(machine)
+                || !world.fleet.feed().contains(command)) {
             return true;
         }
         if (command.action() != Command.Action.INSTALL) {
@@ -52,7 +54,8 @@ record StopOracle(World world) {
                 || !world.blocked.isEmpty()
                 || world.policy.needsApproval()
                 || world.suspicions.mayExist()
-                || world.rollouts().stream().anyMatch(rollout -> rollout.state().halted() || rollout.failedHealthCheck())
+                || world.rollouts().stream()
+                        .anyMatch(rollout -> rollout.state().halted() || rollout.failedHealthCheck())
                 || !world.aborted.isEmpty()
                 || world.machines.stream()
                         .anyMatch(any -> !any.evidence.isEmpty() || !any.failed.isEmpty() || world.isMissing(any));

@@ -253,7 +253,8 @@ final class World {
                         && (machine.unit().equals(hold.cluster())
                                 || machine.name.equals(hold.machine())
                                 || (hold.exceptMachine() != null && !machine.name.equals(hold.exceptMachine()))
-                                || (machine.ring >= 0 && policy.ringName(machine.ring).equals(hold.ring()))));
+                                || (machine.ring >= 0
+                                        && policy.ringName(machine.ring).equals(hold.ring()))));
     }
 
     /// Whether the user has placed a hold or a freeze on the machine's ring that is not over.
