@@ -63,7 +63,8 @@ function Invoke-Turn([pscustomobject] $State, [string] $Restore, [bool] $IsHeard
 # The run that has the lock may be installing, for longer than its slot lasts. patch-service 0.3 does not extend it.
 function Invoke-BesideLock([pscustomobject] $Holder) {
     $null = Complete-Request $null 'heartbeat'
-    if ($Holder -and $Holder.operation -ne 'run' -and (Test-Elapsed $Holder.sinceMs $HourMs) -and (Read-Document 'state').work.slot) { $null = Request-Slot 'agent' }
+    $work = if ($Holder -and $Holder.operation -ne 'run' -and (Test-Elapsed $Holder.sinceMs $HourMs)) { (Read-Document 'state').work }
+    if ($work.slot) { $null = Request-Slot 'agent' (Get-SlotStep $work) }
 }
 
 function Invoke-Run([pscustomobject] $Settings) {

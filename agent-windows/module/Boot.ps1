@@ -8,6 +8,8 @@ function Invoke-Restart([pscustomobject] $State, [pscustomobject] $Work) {
     $node = if ($Work.paused) { Get-LocalNode }
     if ($node -and ($node.State -ne 'Paused' -or -not $node.Drained)) { return Stop-Work $Work DEFERRED 'the node was resumed during the installation' }
     if (Wait-SignedInUser $Work) { return 'restart' }
+    $next = Resolve-FirstChange $Work
+    if ($next) { return $next }
     # An earlier agent may have drained the node.
     if ($node) { Enter-StorageMaintenance $State $node.Name }
     $request = [pscustomobject] @{ bootMs = Get-BootMs; number = $Work.openRequest.number + 1; error = 'the request was interrupted' }

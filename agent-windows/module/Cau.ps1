@@ -71,7 +71,7 @@ function Request-CauSlot([pscustomobject] $State) {
     $before = $State.cau
     if (-not $before) { $State.cau = [pscustomobject] @{ untilMs = 0; unused = $true } }
     Save-State $State
-    $refusal = Request-Slot 'cau'
+    $refusal = (Request-Slot 'cau').Refusal
     if ($refusal) {
         $State.cau = $before
     } else {

@@ -211,12 +211,15 @@ function Get-OpenCommand {
     (Get-Body (Invoke-PatchService GET 'changes?machine={machine}&after=0')).items | Select-Object -First 1
 }
 
-# Takes or renews the slot. Returns nothing for a yes and the reason for a no; whatever is neither throws.
-function Request-Slot([string] $Holder) {
-    $answer = Invoke-PatchService PUT 'slots/{machine}' @{ holder = $Holder; seconds = 3600 * $SlotHours }
-    if ($answer.Status -eq 409) { return "the slot was denied: $($answer.Body.detail)" }
+# Takes or renews the slot. A no has a Refusal, and perhaps the Code for its report; whatever is neither yes nor no throws.
+# patch-service 0.7 and earlier ignore the step in the address, and return none. They would reject it in the body.
+function Request-Slot([string] $Holder, [string] $Step) {
+    $answer = Invoke-PatchService PUT "slots/{machine}$(if ($Step) { "?step=$Step" })" @{ holder = $Holder; seconds = 3600 * $SlotHours }
+    if ($answer.Body.type -eq 'urn:hotfleet:problem:command-withdrawn') { return @{ Refusal = "the command was withdrawn: $($answer.Body.detail)"; Code = 'WITHDRAWN' } }
+    if ($answer.Status -eq 409) { return @{ Refusal = "the slot was denied: $($answer.Body.detail)" } }
     $slot = Get-Body $answer
     if ($slot.holder -ne $Holder -or -not $slot.until) { throw "patch-service returned an unexpected response to the slot request of $Holder." }
+    @{ Step = $slot.step }
 }
 
 function Remove-Slot([string] $Holder) {

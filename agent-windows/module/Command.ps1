@@ -40,34 +40,6 @@ function Test-Late([pscustomobject] $Work) {
     (Get-NowMs) - $Work.activeMs -gt $LateMinutesMax * $MinuteMs
 }
 
-# Why the machine must not be changed now; nothing if it may be. No answer is a no.
-function Get-Obstacle($State, $Work) {
-    if ((Get-Setting).reportOnly) { return 'the agent is installed with -ReportOnly' }
-    # patch-service judges the window when it gives a command, and does so again for one that is given back.
-    if (Test-Late $Work) {
-        return "the command has been waiting since $(Format-Time $Work.activeMs), and the maintenance window may have ended"
-    }
-    try {
-        $obstacle = if ($Work.restart) { Get-BuiltInProblem -MayBePaused:$Work.paused }
-        if ($obstacle) { return $obstacle }
-        if ($Work.restart) { Send-CurrentGuest }
-        # A request whose answer is lost may have been granted.
-        $held = $Work.slot
-        $Work.slot = $true
-        Save-State $State
-        $refusal = Request-Slot 'agent'
-        if ($refusal) {
-            $Work.slot = $held
-            return $refusal
-        }
-        # Until the slot is taken, the command can be withdrawn. A snapshot can bring back one that has ended.
-        $mayHaveEnded = -not $held -or $State.mustProbe -or (Test-OnlyPrepared $Work)
-        if ($mayHaveEnded -and (Get-OpenCommand).id -ne $Work.command) { return 'the command is no longer open' }
-    } catch {
-        "the request for the slot failed: $_"
-    }
-}
-
 function Invoke-Download([pscustomobject] $State, [pscustomobject] $Work) {
     switch ($Work.action) {
         'FIX' { 'drain' }
@@ -122,8 +94,8 @@ function Resolve-Obstacle([pscustomobject] $State, [pscustomobject] $Work) {
     if ($Work.busyMs -and (Test-RestartedSince $Work.busyMs)) { return Stop-Work $Work DEFERRED 'Windows restarted during another installation' }
     $doubt = Get-PreScriptDoubt $Work
     if ($doubt) { return Stop-Work $Work DEFERRED $doubt PREPARATION_FAILED }
-    $obstacle = Get-Obstacle $State $Work
-    if ($obstacle) { return Stop-Work $Work DEFERRED $obstacle $(if ($obstacle -eq $ExchangeNeedsScript) { 'SCRIPT_REQUIRED' }) }
+    $next = Resolve-Permission $State $Work
+    if ($next) { return $next }
     Resolve-BusyInstaller $Work
 }
 

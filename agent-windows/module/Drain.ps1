@@ -6,7 +6,7 @@ $WastedDrainMs = 6 * $HourMs
 
 # patch-service repeats a deferred command within minutes, but each drain interrupts the node's roles.
 function Add-WastedDrain([pscustomobject] $State, [pscustomobject] $Work) {
-    if ($Work.outcome -ne 'DEFERRED' -or -not $Work.pausedMs -or -not ($Work.inInstaller -or $Work.busyMs)) { return }
+    if ($Work.outcome -ne 'DEFERRED' -or $Work.code -eq 'WITHDRAWN' -or -not $Work.pausedMs -or -not ($Work.inInstaller -or $Work.busyMs)) { return }
     $drain = [pscustomobject] @{ kb = $Work.kb; atMs = Get-NowMs; reason = $Work.reason; code = $Work.code }
     Set-StateValue $State wastedDrains @(@($State.wastedDrains) + $drain | Where-Object { $_ } | Select-Object -Last $WastedDrainsMax)
 }

@@ -96,11 +96,8 @@ function Resolve-Installation([pscustomobject] $State, [pscustomobject] $Work) {
         Save-Update $update
     }
     Save-OtherUpdate $Work $search
-    # Windows keeps what it has fetched for the next time.
-    if ((Get-NowMs) - $beginMs -gt $LateMinutesMax * $MinuteMs) {
-        return Stop-Work $Work DEFERRED 'the download was slow, and the maintenance window may have ended'
-    }
-    'drain'
+    $next = if ((Get-NowMs) - $beginMs -gt $LateMinutesMax * $MinuteMs -and -not $Work.isProof) { Resolve-SlowDownload $Work }
+    if ($next) { $next } else { 'drain' }
 }
 
 # Searches what Windows has kept from the download. The application is stopped by now, and may be the update source
@@ -118,11 +115,11 @@ function Invoke-Installation([pscustomobject] $State, [pscustomobject] $Work) {
     $update = Find-NeededUpdate $Work.kb $search
     if (-not $update -and -not (Test-InstalledOrPending $Work.kb $search)) { return Stop-NotOffered $Work $search }
     # An update that waits for its restart is still offered.
-    if ($update -and -not $update.RebootRequired) {
-        $next = Resolve-BlockedInstaller $State $Work
-        if ($next) { return $next }
-        Invoke-Installer $State { Install-Update $update }
-    }
+    $needsInstaller = $update -and -not $update.RebootRequired
+    $next = if ($needsInstaller) { Resolve-BlockedInstaller $State $Work }
+    if (-not $next) { $next = Resolve-FirstChange $Work }
+    if ($next) { return $next }
+    if ($needsInstaller) { Invoke-Installer $State { Install-Update $update } }
     if ($Work.isForOthers) { $search = Search-DownloadedUpdate $Work -MayBeInstalled }
     Install-OtherUpdate $State $search
     $Work.installSeconds = Get-SecondsSince $Work.stepMs

@@ -49,10 +49,13 @@ function Add-ForceAdvice([pscustomobject] $Work, [string] $Problem) {
     $Problem.Substring(0, [Math]::Min($Problem.Length, $ReasonCharactersMax - $advice.Length)) + $advice
 }
 
-# At the end of a command. A deferred removal comes back as another command, so it stays forced.
+# At the end of a command. A withdrawn one uses up no run. A deferred removal comes back as another command, so it stays forced.
 function Complete-PreScript([pscustomobject] $Work) {
     $hasSucceeded = $Work.hasChanged -or $Work.downSeconds -or $Work.outcome -in 'INSTALLED', 'RESTARTED'
     if ($Work.preScriptMs -and $hasSucceeded) { Remove-Document 'pre-script' }
+    elseif ($Work.preScriptMs -and $Work.code -eq 'WITHDRAWN') {
+        Write-Document 'pre-script' @{ startsMs = [long[]] @(Get-RecentPreScriptStart | Where-Object { $_ -ne $Work.preScriptMs }) }
+    }
     if (-not (Test-RemovalForced $Work)) { return }
     if ($Work.outcome -ne 'DEFERRED') { return Remove-Document 'forced-removal' }
     Write-Document 'forced-removal' @{ atMs = (Read-Document 'forced-removal').atMs; kb = $Work.kb }

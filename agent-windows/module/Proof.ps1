@@ -114,8 +114,6 @@ function Install-ProofUpdate([pscustomobject] $Proof) {
     if ($update) { Set-Answer $Proof prediction (Read-Answer { Get-RestartPrediction $update }) }
     $work.restart = $Proof.answers.prediction.value -ne $false
     Set-StateValue $work isProof $true
-    # No maintenance window can end.
-    $LateMinutesMax = 60 * $ProofHoursMax
     $next = Resolve-Installation $Proof $work
     if ($next -eq 'drain' -and -not $work.clears) {
         Set-Step $Proof 'install'

@@ -36,6 +36,8 @@ function Resolve-Removal([pscustomobject] $State, [pscustomobject] $Work) {
 # A package that only waits for the restart is not removed again.
 function Invoke-Removal([pscustomobject] $State, [pscustomobject] $Work) {
     $packages = @(Get-UpdatePackage | Where-Object { $_.Kb -eq $Work.kb -and $_.State -ne 'UninstallPending' })
+    $next = Resolve-FirstChange $Work
+    if ($next) { return $next }
     try {
         if ($packages.Count) { Invoke-Installer $State { foreach ($package in $packages) { Remove-UpdatePackage $package.Name } } }
     } catch {

@@ -2,7 +2,8 @@
 # misbehaves. Dot-source it inside the agent's module. Everything about the protocol is tested with the real services.
 #
 # As patch-service does, it lists a command until it is answered, ignores a report whose number it has seen, and issues a
-# deferred command again.
+# deferred command again. With `withdraws` set, it withdraws the command at any step before FINISH. It refuses the step
+# `refuses`, and with `ignoresSteps` it is as old as 0.7.0.
 
 function global:Save-Fake { }
 function global:Start-Sleep([int] $Seconds) { $Fake.nowMs += 1000L * $Seconds }
@@ -25,6 +26,18 @@ function Receive-FakeReport($Report) {
     @{ received = 1; applied = 1 }
 }
 
+function Receive-FakeSlotRequest([string] $Holder, [string] $Step) {
+    $service = $Fake.service
+    if ($service.ignoresSteps) { $Step = '' }
+    if ($service.steps -is [array]) { $service.steps += $Step }
+    if ($service.withdraws -and $Step -and $Step -ne 'FINISH') {
+        return @{ Status = 409; Body = @{ type = 'urn:hotfleet:problem:command-withdrawn'; detail = 'the rollout is paused' } }
+    }
+    if ($Step -and $Step -eq $service.refuses) { return @{ Status = 409; Body = @{ type = 'urn:hotfleet:problem:slot-refused'; detail = 'not now' } } }
+    $service.slotUntilMs = $Fake.nowMs + 4 * $HourMs
+    @{ Status = 200; Body = @{ holder = $Holder; until = 'later'; step = $Step } }
+}
+
 function Invoke-Service([string] $Method, [uri] $Url, [string] $Json) {
     $service = $Fake.service
     if ($service.rejects -and $Json -match $service.rejects) { return @{ Status = 400; Detail = 'HTTP 400'; Body = @{ detail = 'Invalid.' } } }
@@ -38,7 +51,7 @@ function Invoke-Service([string] $Method, [uri] $Url, [string] $Json) {
             $service.issuedMs ??= $Fake.nowMs
             @{ items = @(if ($service.command) { [pscustomobject] ($service.command + @{ at = Format-Time $service.issuedMs }) }) }
         }
-        'PUT */slots/*' { $service.slotUntilMs = $Fake.nowMs + 4 * $HourMs; @{ holder = (ConvertFrom-Json $Json).holder; until = 'later' } }
+        'PUT */slots/*' { return Receive-FakeSlotRequest (ConvertFrom-Json $Json).holder ($Url.Query -replace '^\?step=') }
         'DELETE */slots/*' { $service.slotUntilMs = 0; return @{ Status = 204 } }
         default { @{} }
     }

@@ -414,6 +414,7 @@ function Get-FakeHistory {
 
 function Invoke-FakeDownload([string] $Kb) {
     $Fake.nowMs += $Fake.downloadMs
+    if ($Fake.duringDownload) { $null = Invoke-Expression $Fake.duringDownload }
     if ($Fake.downloadsNeeded) { $Fake.downloadsNeeded-- }
     New-FakeResult ($Fake.offers[$Kb] -eq 'no-download' ? 4 : 2)
 }

@@ -72,7 +72,6 @@ class AgentDecisionTest {
         $Fake.nodes['sql-1'] = 'Down'    | DEFERRED  | cluster service is not running
         $Fake.disk = 'Warning'           | DEFERRED  | csv-1 is not healthy
         $Fake.nowMs += 7 * 86400000      | DEFERRED  | window may have ended
-        $Fake.downloadMs = 3600000       | DEFERRED  | the download was slow
         $Fake.witness = 4                | DEFERRED  | Witness is not online
         $Fake.installerBusy = $true      | DEFERRED  | Windows Update is busy
         $Fake.offers.Clear()             | DEFERRED  | it offers nothing
