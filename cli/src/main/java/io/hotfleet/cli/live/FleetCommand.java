@@ -148,7 +148,7 @@ public final class FleetCommand {
         }
     }
 
-    @Command(name = "pause", description = "Pause a fleet. No new updates start; those in progress finish.")
+    @Command(name = "pause", description = "Pause a fleet. Only machines whose installer has begun finish.")
     static final class Pause extends LiveCommand {
 
         @Parameters(paramLabel = "FLEET", arity = "0..1", description = "the fleet (default: the only one)")

@@ -182,6 +182,9 @@ public final class RolloutCommand {
 
         void report(RolloutView changed, String subject) {
             Terminal.line("Rollout %s is %s".formatted(subject, RolloutText.stateAndAuthor(changed)));
+            if (changed.finishing() != null) {
+                Terminal.line("These machines had already begun, and will finish: " + RolloutText.finishing(changed));
+            }
         }
 
         @Override
@@ -221,7 +224,7 @@ public final class RolloutCommand {
         }
     }
 
-    @Command(name = "pause", description = "Pause a rollout. No new updates start; those in progress finish.")
+    @Command(name = "pause", description = "Pause a rollout. Only machines whose installer has begun finish.")
     static final class Pause extends Steer {
 
         @Mixin

@@ -105,6 +105,7 @@ final class RolloutText {
         Terminal.field("Reason", rollout.state().equals("HELD") ? "" : Terminal.message(rollout.why()));
         Terminal.field("Waiting", waiting(rollout));
         Terminal.field("Progress", progress(rollout));
+        Terminal.field("Finishing", finishing(rollout));
         Terminal.field("Expedited", ExpediteCommand.describe(rollout));
         Terminal.field("Freeze", FreezeText.notice(rollout));
         RolloutDeadline deadline = rollout.deadline();
@@ -137,6 +138,16 @@ final class RolloutText {
                     "'hotfleet rollout health %s %s' shows the findings.".formatted(rollout.fleet(), rollout.id()));
         }
         failures(details.failures()).printIfAny();
+    }
+
+    /// The machines that still install the update of a stopped rollout; empty if there are none.
+    static String finishing(RolloutView rollout) {
+        RolloutView.Finishing finishing = rollout.finishing();
+        if (finishing == null) {
+            return "";
+        }
+        String names = String.join(", ", finishing.names());
+        return finishing.unnamed() == 0 ? names : "%s and %d more".formatted(names, finishing.unnamed());
     }
 
     static String stateAndAuthor(RolloutView rollout) {

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// @param suspects the KBs with which machines are failing or unhealthy, or that have open findings
 /// @param actions what the caller can do now
 /// @param released in the response to an action, the other rollouts whose suspicion it has ended
+/// @param finishing null unless machines still install its update although it is stopped
 public record RolloutView(
         @Schema(ref = "FleetId") String fleet,
         @Schema(implementation = RolloutId.class) String id,
@@ -69,7 +70,8 @@ public record RolloutView(
         List<String> suspects,
         List<OfferedAction> actions,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> released,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspected) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspected,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Finishing finishing) {
     public RolloutView {
         suspects = suspects == null ? List.of() : suspects;
         actions = actions == null ? List.of() : actions;
@@ -81,6 +83,22 @@ public record RolloutView(
     /// @param remaining machines that still have it
     /// @param removed machines from which it was removed
     public record UndoView(@Nullable String kb, int remaining, int removed) {}
+
+    /// @param names the first [#NAMES_MAX] of the machines
+    public record Finishing(int machines, List<String> names) {
+        public static final int NAMES_MAX = 100;
+
+        /// Null without any machine.
+        public static @Nullable Finishing of(List<String> all) {
+            return all.isEmpty()
+                    ? null
+                    : new Finishing(all.size(), all.stream().limit(NAMES_MAX).toList());
+        }
+
+        public int unnamed() {
+            return machines - names.size();
+        }
+    }
 
     /// @param until in the fleet's time; null if no time is known
     public record Waiting(

@@ -52,17 +52,19 @@ public interface LiveFeed {
             Set<Long> commands,
             Map<Long, List<String>> superseded,
             Map<Long, String> peersDown,
-            Map<Long, String> refused) {
-        public static final Halted NONE = new Halted(Set.of(), null, null, null);
+            Map<Long, String> refused,
+            Set<Long> withdrawn) {
+        public static final Halted NONE = new Halted(Set.of(), null, null, null, null);
 
         public Halted {
             superseded = Objects.requireNonNullElse(superseded, Map.of());
             peersDown = Objects.requireNonNullElse(peersDown, Map.of());
             refused = Objects.requireNonNullElse(refused, Map.of());
+            withdrawn = Objects.requireNonNullElse(withdrawn, Set.of());
         }
 
         public Halted withRefused(Map<Long, String> others) {
-            return new Halted(commands, superseded, peersDown, others);
+            return new Halted(commands, superseded, peersDown, others, withdrawn);
         }
     }
 

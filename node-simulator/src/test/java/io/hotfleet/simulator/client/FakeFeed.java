@@ -143,7 +143,7 @@ public class FakeFeed implements LiveFeed {
 
     @Override
     public synchronized Halted halted(FleetId fleet) {
-        return new Halted(Set.copyOf(halted), Map.copyOf(superseded), Map.copyOf(peersDown), Map.of());
+        return new Halted(Set.copyOf(halted), Map.copyOf(superseded), Map.copyOf(peersDown), Map.of(), Set.of());
     }
 
     @Override

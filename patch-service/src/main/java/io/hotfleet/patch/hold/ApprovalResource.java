@@ -75,7 +75,9 @@ class ApprovalResource {
     @DELETE
     @Audited("approval")
     @Path("{rollout}")
-    @Operation(summary = "Withdraw an approval", description = "Commands that have not started are withdrawn too.")
+    @Operation(
+            summary = "Withdraw an approval",
+            description = "Commands whose installer has not begun are withdrawn too.")
     public void withdraw(@PathParam("fleet") FleetId fleet, @PathParam("rollout") String rollout) {
         fleets.run(fleet, in -> new Approvals(in).revoke(rollout));
     }

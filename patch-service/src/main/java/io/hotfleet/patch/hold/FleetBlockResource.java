@@ -48,7 +48,7 @@ class FleetBlockResource {
     @Operation(
             summary = "Block an update for a fleet",
             description =
-                    "No further command or slot is issued for it, and commands that have not started are withdrawn."
+                    "No further command or slot is issued for it, and commands whose installer has not begun are withdrawn."
                             + " Machines that have the update keep it; only a hotpatch can be removed, by an undo of its rollout.")
     public BlockView block(@PathParam("fleet") FleetId fleet, @PathParam("kb") String kb, @NotNull BlockBody body) {
         return blocks.block(fleet, kb, body.by(caller.get()));

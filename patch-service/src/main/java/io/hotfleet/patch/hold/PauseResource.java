@@ -58,9 +58,10 @@ class PauseResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Pause a live fleet",
-            description = "No machine gets a command or a slot until the fleet is resumed, and commands that have not"
-                    + " been started are withdrawn. A fleet that is already paused keeps its first reason,"
-                    + " but the pause after a restore is replaced, and then no longer ends automatically.")
+            description =
+                    "No machine gets a command or a slot until the fleet is resumed, and commands whose installer has"
+                            + " not begun are withdrawn. A fleet that is already paused keeps its first reason,"
+                            + " but the pause after a restore is replaced, and then no longer ends automatically.")
     @RequestBody(required = false)
     public PauseView pause(@PathParam("fleet") FleetId fleet, @Nullable PauseBody body) {
         String by = caller.get().subject();

@@ -137,7 +137,9 @@ class RolloutResource {
     @POST
     @Audited("rollout")
     @Path("{rollout}/pause")
-    @Operation(summary = "Pause a rollout", description = "Commands that have not been started are withdrawn.")
+    @Operation(
+            summary = "Pause a rollout",
+            description = "Commands whose installer has not begun are withdrawn. `finishing` names the other machines.")
     public RestResponse<RolloutView> pause(@Valid @BeanParam SteeredRollout target) {
         return steerAsFirstReleased(target, ActionKind.PAUSE);
     }
@@ -159,7 +161,7 @@ class RolloutResource {
     @Operation(
             summary = "Abort a rollout",
             description =
-                    "Commands that have not been started are withdrawn. Machines without its release wait for a later one.")
+                    "Commands whose installer has not begun are withdrawn. Machines without its release wait for a later one.")
     public RestResponse<RolloutView> abort(@Valid @BeanParam SteeredRollout target) {
         return steerAsFirstReleased(target, ActionKind.ABORT);
     }

@@ -17,6 +17,7 @@ import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.Refusals;
 import io.hotfleet.patch.planner.store.FleetRecords;
+import io.hotfleet.patch.planner.store.OpenCommands;
 import io.hotfleet.patch.planner.store.WithdrawnCommands;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
 import io.hotfleet.planner.action.CumulativeSteering;
@@ -36,6 +37,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutEvent;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.rollout.RolloutProgress;
+import io.hotfleet.planner.slot.StoppedWork;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.postgres.Database;
@@ -105,7 +107,7 @@ class RolloutService {
     Versioned<RolloutView> one(FleetId fleet, RolloutId id) {
         return read(fleet, in -> {
             Rollout rollout = in.require(id);
-            return new Versioned<>(views(in, List.of(rollout)).getFirst(), rollout.version());
+            return new Versioned<>(details(in, rollout, List.of()), rollout.version());
         });
     }
 
@@ -147,22 +149,32 @@ class RolloutService {
     }
 
     private List<RolloutView> views(Reading in, List<Rollout> listed) {
-        return views(in, listed, List.of());
-    }
-
-    private List<RolloutView> views(Reading in, List<Rollout> listed, List<String> released) {
         FleetPlan plan = fleets.plan(in.transaction(), in.row());
         return count(in, listed).stream()
-                .map(counted -> RolloutViews.of(
-                        audiences.ofCaller(in.row().id()),
-                        new RolloutActions(counted.rollout(), counted.progress(), plan, in.all()),
-                        DecisionTables.latest(
-                                in.transaction(),
-                                in.row().number(),
-                                counted.rollout().key().id()),
-                        in.minute(),
-                        released))
+                .map(counted -> view(in, plan, counted, List.of(), List.of()))
                 .toList();
+    }
+
+    /// Unlike a list, it names the machines that still finish after a stop.
+    private RolloutView details(Reading in, Rollout rollout, List<String> released) {
+        LiveContext context = context(in);
+        List<String> finishing = new StoppedWork(context)
+                .finishing(rollout, new OpenCommands(in.transaction(), in.row().number())::units);
+        return view(in, context.plan(), count(in, List.of(rollout)).getFirst(), released, finishing);
+    }
+
+    private RolloutView view(
+            Reading in, FleetPlan plan, Counted counted, List<String> released, List<String> finishing) {
+        return RolloutViews.of(
+                audiences.ofCaller(in.row().id()),
+                new RolloutActions(counted.rollout(), counted.progress(), plan, in.all()),
+                DecisionTables.latest(
+                        in.transaction(),
+                        in.row().number(),
+                        counted.rollout().key().id()),
+                in.minute(),
+                released,
+                finishing);
     }
 
     Page<UnitView> units(FleetId fleet, RolloutId id, PageRequest page) {
@@ -232,8 +244,7 @@ class RolloutService {
                             .noneMatch(one ->
                                     one.key().equals(now.key()) && one.state().equals(now.state())),
                     now,
-                    views(after, List.of(now), new Suspicions(context, earlier).releasedBy(now))
-                            .getFirst());
+                    details(after, now, new Suspicions(context, earlier).releasedBy(now)));
         });
         if (moved.changedState()) {
             publisher.publish(List.of(RolloutEvent.changed(fleet.value(), moved.now())));
@@ -252,9 +263,13 @@ class RolloutService {
     }
 
     private UnitReader reader(Reading in) {
-        KnownFleet known = fleets.known(in.transaction(), in.row());
-        LiveContext context = PostgresLiveState.context(in.transaction(), in.row(), in.live(), known, clock.instant());
+        LiveContext context = context(in);
         return new UnitReader(context, context.gates(in.all()));
+    }
+
+    private LiveContext context(Reading in) {
+        KnownFleet known = fleets.known(in.transaction(), in.row());
+        return PostgresLiveState.context(in.transaction(), in.row(), in.live(), known, clock.instant());
     }
 
     private Counted count(Reading in, RolloutId id) {

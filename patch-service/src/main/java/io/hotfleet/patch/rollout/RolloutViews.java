@@ -37,13 +37,23 @@ public final class RolloutViews {
             Remark remark = DecisionTables.latest(in.sql(), in.fleet(), id);
             tables.kept(id)
                     .ifPresent(kept -> views.add(of(
-                            audience, new RolloutActions(rollout, kept, plan, all), remark, in.minute(), List.of())));
+                            audience,
+                            new RolloutActions(rollout, kept, plan, all),
+                            remark,
+                            in.minute(),
+                            List.of(),
+                            List.of())));
         }
         return views;
     }
 
     static RolloutView of(
-            Audience audience, RolloutActions counted, Remark remark, long minute, List<String> released) {
+            Audience audience,
+            RolloutActions counted,
+            Remark remark,
+            long minute,
+            List<String> released,
+            List<String> finishing) {
         Rollout rollout = counted.rollout();
         RolloutProgress progress = counted.progress();
         FleetPlan plan = counted.plan();
@@ -97,7 +107,8 @@ public final class RolloutViews {
                 counted.suspects(),
                 audience.offered(counted.available()),
                 released,
-                active && rollout.clearance().suspicion() != null);
+                active && rollout.clearance().suspicion() != null,
+                RolloutView.Finishing.of(finishing));
     }
 
     /// Empty if its releases are no longer offered.

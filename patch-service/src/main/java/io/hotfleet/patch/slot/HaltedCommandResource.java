@@ -7,6 +7,7 @@ import io.hotfleet.patch.rollout.PostgresLiveState;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.simulation.Supersession;
 import io.hotfleet.planner.slot.SlotGrants;
+import io.hotfleet.planner.slot.StoppedWork;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.rest.FleetId;
@@ -43,11 +44,13 @@ class HaltedCommandResource {
     /// @param superseded by id, what the update source of a simulated node offers in place of the command's update
     /// @param peersDown by id, another node of the cluster that is down, and keeps a simulated node from restarting
     /// @param refused by id, why other machines cannot do without a simulated node now
+    /// @param withdrawn the ids of the commands that a simulated node returns if it is still draining
     public record HaltedCommands(
             List<Long> commands,
             Map<String, List<String>> superseded,
             Map<String, String> peersDown,
-            Map<String, String> refused) {}
+            Map<String, String> refused,
+            List<Long> withdrawn) {}
 
     @GET
     @Operation(summary = "List the open commands that a block, hold or freeze stops before their next step")
@@ -56,7 +59,11 @@ class HaltedCommandResource {
             LiveContext context = PostgresLiveState.context(in, in.known());
             Supplier<List<Integer>> commanded = () -> new OpenCommands(in.sql(), in.fleet()).units();
             HaltedCommands result = new HaltedCommands(
-                    SlotGrants.halted(context, commanded), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+                    SlotGrants.halted(context, commanded),
+                    new TreeMap<>(),
+                    new TreeMap<>(),
+                    new TreeMap<>(),
+                    new ArrayList<>());
             if (LiveFleetTables.isSimulated(in.sql(), in.fleet())) {
                 addSimulated(context, commanded.get(), result);
             }
@@ -87,5 +94,8 @@ class HaltedCommandResource {
         }
         SlotGrants.refusedRestarts(in, restarts, in.minute())
                 .forEach((id, reason) -> result.refused().put(id.toString(), reason.toString()));
+        List<Command> draining =
+                restarts.stream().filter(command -> command.drainRoles() > 0).toList();
+        result.withdrawn().addAll(new StoppedWork(in).withdrawn(draining));
     }
 }

@@ -154,6 +154,9 @@ public enum ScenarioText implements MessageCode {
     STORY_POSTPONED_FOR_HALT(
             "{0} postponed {1} because of a block, hold or freeze",
             "{0} verschob {1} wegen einer Blockierung, Sperre oder Sperrzeit"),
+    STORY_WITHDRAWN(
+            "{0} did not install {1}, because its rollout had stopped",
+            "{0} installierte {1} nicht, weil der Rollout gestoppt war"),
     STORY_POSTPONED_FOR_DISK(
             "{0} postponed {1}, because its disk was full", "{0} verschob {1}, weil der Datenträger voll war"),
     STORY_CRASHED("{0} crashed with a stop error", "{0} stürzte mit einem Stoppfehler ab"),

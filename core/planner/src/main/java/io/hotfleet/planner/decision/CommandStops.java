@@ -4,7 +4,6 @@ import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetPlan;
-import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.ring.RingGate;
 import io.hotfleet.planner.ring.RolloutGates;
@@ -45,7 +44,12 @@ public record CommandStops(UnitDecider decider) {
                 .hold(unit.unit(), member, plan().definition().policy())
                 .map(reason -> new Obstacle(restraints.holdCode(), reason))
                 .or(() -> block(plan(), open))
-                .or(() -> open.action() == Command.Action.INSTALL ? ofRollout(unit, member, minute) : Optional.empty());
+                .or(() -> open.action() == Command.Action.INSTALL ? ofRollout(unit, minute) : Optional.empty());
+    }
+
+    /// Whether the unit's open command, which is an installation, belongs to the rollout with this id.
+    public boolean isOf(UnitSnapshot unit, String rollout) {
+        return rollouts(unit).anyMatch(own -> own.id().equals(rollout));
     }
 
     /// Empty unless the command installs a blocked update.
@@ -56,7 +60,7 @@ public record CommandStops(UnitDecider decider) {
                 .map(reason -> new Obstacle(WaitCode.BLOCKED, reason));
     }
 
-    private Optional<Obstacle> ofRollout(UnitSnapshot unit, Member member, long minute) {
+    private Optional<Obstacle> ofRollout(UnitSnapshot unit, long minute) {
         Work work = decider.commandedWork(unit, minute);
         if (work != null) {
             Obstacle doubt = work.doubt();
@@ -68,19 +72,18 @@ public record CommandStops(UnitDecider decider) {
                 return Optional.of(doubt);
             }
         }
-        return offers(unit, member)
-                .flatMap(offer -> decider.selector.ringGate().of(offer).stream())
-                .flatMap(rollout -> halt(rollout).stream())
-                .findFirst();
+        return rollouts(unit).flatMap(rollout -> halt(rollout).stream()).findFirst();
     }
 
     /// A missed baseline belongs both to its own rollout and to that of the month with which it comes.
-    private Stream<Offer> offers(UnitSnapshot unit, Member member) {
+    private Stream<RolloutGates.Entry> rollouts(UnitSnapshot unit) {
         Command open = unit.state().open();
+        Member member = unit.unit().member(open.machine());
         RingGate gates = decider.selector.ringGate();
         return Stream.concat(
-                new OtherRules(plan(), gates).offerOf(open, unit.node(member.number()), member).stream(),
-                plan().offerOf(member.product(), open.kb()).map(offer -> gates.part(offer, open.kb())).stream());
+                        new OtherRules(plan(), gates).offerOf(open, unit.node(member.number()), member).stream(),
+                        plan().offerOf(member.product(), open.kb()).map(offer -> gates.part(offer, open.kb())).stream())
+                .flatMap(offer -> gates.of(offer).stream());
     }
 
     private static Optional<Obstacle> halt(RolloutGates.Entry rollout) {

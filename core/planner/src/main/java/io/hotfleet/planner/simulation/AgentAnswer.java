@@ -18,6 +18,7 @@ public record AgentAnswer(
     public static final AgentAnswer DISK_FULL = deferred("the disk is full", ReportCode.DISK_FULL);
     public static final AgentAnswer BUSY = deferred("another installation is running", ReportCode.INSTALLER_BUSY);
     public static final AgentAnswer HALTED = deferred("a block, hold or freeze has stopped the command", null);
+    public static final AgentAnswer WITHDRAWN = deferred("the command was withdrawn", ReportCode.WITHDRAWN);
     public static final AgentAnswer INTERRUPTED = deferred("the machine went down during the installation", null);
 
     /// The longest state that a report may have.

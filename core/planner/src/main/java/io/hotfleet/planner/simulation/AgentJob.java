@@ -16,6 +16,11 @@ public record AgentJob(@Nullable Command command, UpdateWork work, UpdateCycle c
         return end - Minutes.notBefore(cycle.downSeconds());
     }
 
+    /// When the drain is over, and the installer begins.
+    long installerMinute() {
+        return Minutes.notBefore(cycle.drainedSeconds(start));
+    }
+
     /// Whether a cluster node moves its guests away first.
     public boolean drains() {
         return command != null && cycle.downSeconds() > 0;

@@ -5,6 +5,7 @@ import io.hotfleet.domain.simulation.UpdateCycle;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.memory.VirtualTime.Turn;
 import io.hotfleet.planner.slot.SlotGrants;
+import io.hotfleet.planner.slot.StoppedWork;
 import io.hotfleet.planner.state.LiveContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// 1. It returns a command that [AgentClusterCheck] refuses, whose update is superseded, or that meets a fault of its
 ///    own.
-/// 2. It drains and installs. If the machine goes down meanwhile, it returns the command once it is back.
+/// 2. It drains, and installs unless its rollout has been stopped by then. Its download takes no time. If the machine
+///    goes down meanwhile, it returns the command once it is back.
 /// 3. It checks again, asks the engine about related machines, and restarts.
 /// 4. It reports the result when the machine is up.
 ///
@@ -123,11 +125,28 @@ public final class SimulatedAgent {
         AgentJob begun = new AgentJob(command, work, cycle, start, Math.max(now() + 1, cycle.endMinute(start)));
         job = begun;
         hasChanged = false;
+        if (site.reportsEverything() && begun.release().isPresent() && begun.installerMinute() > now()) {
+            site.time.at(begun.installerMinute(), Turn.CHECK, () -> checkBeforeInstaller(begun));
+        }
         site.time.at(begun.changeMinute(), Turn.CHECK, () -> checkAgain(begun));
         if (begun.drains()) {
             machine().beginDrain(begun);
         }
         site.conditions.began(machine(), begun);
+    }
+
+    private void checkBeforeInstaller(AgentJob checked) {
+        Command command = checked.command();
+        if (command != null && checked.equals(job) && isWithdrawn(command)) {
+            abandon(AgentAnswer.WITHDRAWN);
+            machine().link().update();
+        }
+    }
+
+    private boolean isWithdrawn(Command command) {
+        return !new StoppedWork(site.time.current().context())
+                .withdrawn(List.of(command))
+                .isEmpty();
     }
 
     private void checkAgain(AgentJob checked) {

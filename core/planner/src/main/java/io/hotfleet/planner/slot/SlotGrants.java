@@ -281,7 +281,7 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
     }
 
     /// Sends every query before it waits for the first result.
-    private SlotRules rules(List<SlotCandidate> candidates) {
+    SlotRules rules(List<SlotCandidate> candidates) {
         List<Unit> asking = candidates.stream().map(SlotCandidate::unit).toList();
         // Also those of the other nodes, whose open command is judged too.
         Stream<Unit> related = candidates.stream()

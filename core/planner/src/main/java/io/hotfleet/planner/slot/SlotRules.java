@@ -99,7 +99,11 @@ record SlotRules(
         Command open = unit.state().open();
         return open == null || open.machine() != who.member().number()
                 ? Optional.of(new Obstacle(WaitCode.WITHDRAWN_COMMAND, WaitText.COMMAND_CLOSED.of()))
-                : new CommandStops(planner()).of(unit, minute);
+                : stops().of(unit, minute);
+    }
+
+    CommandStops stops() {
+        return new CommandStops(planner());
     }
 
     Optional<Obstacle> restartRefusal(SlotCandidate who, long minute) {

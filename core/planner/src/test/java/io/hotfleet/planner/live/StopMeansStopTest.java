@@ -6,6 +6,9 @@ import static io.hotfleet.planner.machine.AgentStep.FINISH;
 import static io.hotfleet.planner.machine.AgentStep.PREPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.planner.slot.StoppedWork;
+import io.hotfleet.planner.unit.Unit;
+import java.util.stream.Stream;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -51,6 +54,10 @@ class StopMeansStopTest extends FleetStory {
             this.code = code;
             this.afterInstallation = afterInstallation;
         }
+
+        boolean isNamed() {
+            return afterInstallation.equals("GRANTED") && this != REVOKED_APPROVAL;
+        }
     }
 
     @ParameterizedTest
@@ -86,8 +93,13 @@ class StopMeansStopTest extends FleetStory {
         for (AgentStep step : List.of(DOWNLOAD, PREPARE, APPLY)) {
             assertThat(step(second, step)).isEqualTo(WITHDRAWN + stop.code);
         }
+        assertThat(finishing(JANUARY)).doesNotContain(second);
         assertThat(step(second, FINISH)).isEqualTo(stop.afterInstallation);
         assertThat(slot(third, "agent")).as("an agent that states no step").isEqualTo(stop.afterInstallation);
+
+        assertThat(finishing(JANUARY))
+                .as("machines that are named")
+                .isEqualTo(stop.isNamed() ? Stream.of(second, third).sorted().toList() : List.of());
 
         returnCommand(command(second));
         settle(Duration.ofMinutes(10));
@@ -167,6 +179,8 @@ class StopMeansStopTest extends FleetStory {
 
         assertThat(step("web-1", APPLY)).startsWith(WITHDRAWN);
         assertThat(step("old-1", APPLY)).isEqualTo("GRANTED");
+        assertThat(finishing(FEBRUARY)).isEmpty();
+        assertThat(finishing(OLDER_FEBRUARY)).isEmpty();
     }
 
     @Test
@@ -243,6 +257,11 @@ class StopMeansStopTest extends FleetStory {
         settle(Duration.ofMinutes(20));
 
         assertThat(step("web-1", AgentStep.CHECK_WINDOW)).isEqualTo("GRANTED");
+    }
+
+    private List<String> finishing(String rollout) {
+        List<Integer> units = fleet.context().topology().units().map(Unit::number).toList();
+        return new StoppedWork(fleet.context()).finishing(rollout(rollout), () -> units);
     }
 
     private void pauseFebruary() {

@@ -224,6 +224,9 @@ public final class ScenarioStory {
         if (refusal.equals(AgentAnswer.DISK_FULL)) {
             return ScenarioText.STORY_POSTPONED_FOR_DISK;
         }
+        if (refusal.equals(AgentAnswer.WITHDRAWN)) {
+            return ScenarioText.STORY_WITHDRAWN;
+        }
         return refusal.equals(AgentAnswer.HALTED)
                 ? ScenarioText.STORY_POSTPONED_FOR_HALT
                 : ScenarioText.STORY_POSTPONED_FOR_OTHERS;

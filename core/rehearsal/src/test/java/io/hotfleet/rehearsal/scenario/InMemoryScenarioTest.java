@@ -65,6 +65,21 @@ class InMemoryScenarioTest {
                 .containsEntry("quorumLosses", 0L);
     }
 
+    /// The server crashes after 40 minutes. By then, a node with 40 roles is installing, and one with 70 still drains.
+    @ParameterizedTest
+    @CsvSource({"80, 2", "140, 1"})
+    void aGateThatStopsDuringADrainSparesTheNode(int roles, long harmed) {
+        ScenarioVerdict verdict = run("""
+                servers: [web]
+                clusters: [{name: hv, nodes: 2, witness: disk, clusteredRoles: [{type: hyper-v, count: %d}]}]
+                assumptions: {drainPerRole: {fixed: 50s}, cumulativeInstall: {fixed: 20m}, restart: {fixed: 5m}}
+                policy: {failureGate: {number: 0}, rings: [{name: all, share: 100%%}]}
+                scenario: {from: 2026-10, faulty: [KB5126646]}
+                """.formatted(roles));
+
+        assertThat(verdict.figures()).containsEntry("harmed", harmed);
+    }
+
     @Test
     void drainsFillTheWindow() {
         ScenarioVerdict verdict = run("""

@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.fleet.agent;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.node.protocol.UpdateCommand;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Node;
@@ -89,6 +90,9 @@ class CommandInputs {
     /// exchange, because its clock can pass that second.
     void checkAgain(Present present, Place place, UpdateCommand command, Halted halted) {
         boolean isScenario = present.fleet().script().isPresent();
+        if (halted.withdrawn().contains(command.id()) && withdraw(present, place, command)) {
+            return;
+        }
         if (!isScenario
                 && !halted.commands().contains(command.id())
                 && !halted.refused().containsKey(command.id())
@@ -112,6 +116,33 @@ class CommandInputs {
                             key(command) + " halted",
                             true));
         }
+    }
+
+    /// The agent's check before its installer, which a scenario makes in the minute in which the drain ends. Returns
+    /// whether the node has stopped.
+    private boolean withdraw(Present present, Place place, UpdateCommand command) {
+        boolean isScenario = present.fleet().script().isPresent();
+        Present then = isScenario ? new Present(present.fleet(), present.nowSeconds() - 1) : present;
+        boolean isDue = taken(present, command)
+                .filter(work -> isScenario
+                        ? work.input().type() == InputForm.Type.OFFER
+                                && Minutes.notBefore(work.drainedSeconds()) == Minutes.notBefore(present.nowSeconds())
+                        : present.nowSeconds() <= work.drainedSeconds())
+                .isPresent();
+        boolean stops = isDue
+                && nodes.exactly(
+                        then,
+                        place,
+                        node -> node.canStop() && (isScenario || !node.faults().containsKey(Fault.PARTITION)));
+        if (stops) {
+            log.append(
+                    node(present, command),
+                    then.nowSeconds(),
+                    InputForm.refusal(AgentAnswer.WITHDRAWN),
+                    key(command) + " halted",
+                    true);
+        }
+        return stops;
     }
 
     private Optional<AgentAnswer> whyStopped(Present present, Place place, UpdateCommand command) {

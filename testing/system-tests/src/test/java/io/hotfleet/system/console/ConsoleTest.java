@@ -198,6 +198,22 @@ class ConsoleTest {
     }
 
     @Test
+    void aPausedRolloutNamesTheNodeThatStillFinishes() throws IOException, InterruptedException {
+        String rollout = "2025-01-windows-server-2025";
+        SampleFleet.enterCluster("halted");
+        SampleFleet.startCommand("halted");
+
+        assertThat(SharedStack.CLI
+                        .run("rollout", "pause", rollout, "--fleet=halted")
+                        .out())
+                .contains("will finish: sql-1");
+        page.navigate("/fleets/halted/rollouts/" + rollout);
+
+        assertThat(page.locator("#finishing a").allInnerTexts()).containsExactly("sql-1");
+        AppliedFleet.delete("halted");
+    }
+
+    @Test
     void aLossOfQuorumIsExplainedHereAndOnTheCommandLine() throws IOException, InterruptedException {
         SampleFleet.enterCluster("lost");
         SampleFleet.report("lost", """

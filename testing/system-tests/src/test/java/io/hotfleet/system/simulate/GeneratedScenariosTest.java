@@ -77,6 +77,21 @@ class GeneratedScenariosTest {
     }
 
     @Test
+    void theyAgreeOnANodeWhoseRolloutStopsDuringItsDrain() {
+        JsonNode verdict = assertAgreement("""
+                fleet: generated
+                defaults: {kb: up-to-date, window: "saturday 20:00-02:00 UTC"}
+                servers: [web]
+                clusters: [{name: hv, nodes: 2, witness: disk, clusteredRoles: [{type: hyper-v, count: 140}]}]
+                assumptions: {drainPerRole: {fixed: 50s}, cumulativeInstall: {fixed: 20m}, restart: {fixed: 5m}}
+                policy: {failureGate: {number: 0}, rings: [{name: all, share: 100%}]}
+                scenario: {from: 2026-10, faulty: [KB5126646]}
+                """);
+
+        assertThat(verdict.at("/figures/harmed").asInt()).isEqualTo(1);
+    }
+
+    @Test
     void theyAgreeOnARestartFromWhichAMachineNeverReturns() {
         JsonNode verdict = assertAgreement("""
                 fleet: generated

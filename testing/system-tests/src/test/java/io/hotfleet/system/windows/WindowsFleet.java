@@ -77,6 +77,18 @@ final class WindowsFleet implements AfterEachCallback {
         return register(machines);
     }
 
+    /// The same for machines that all stand alone.
+    Server enterApart(String due, String policy, String... machines) throws IOException {
+        create(due, policy, machines);
+        patch(
+                "PUT",
+                "/machines",
+                each("{\"machine\": \"%s\", \"product\": \"windows-server-2025\", \"kb\": \"" + kb + "\"}"));
+        Server first = server(machines[0]);
+        first.change(windows -> windows.withObjectProperty("nodes").removeAll());
+        return first;
+    }
+
     /// Lists the nodes of a cluster as plain servers in a table, in a paused fleet. They lack the baseline.
     void enterByTable(String... machines) throws IOException {
         create(BASELINE, "{}", machines);
