@@ -66,7 +66,8 @@ function Request-CauSlot([pscustomobject] $State) {
     Clear-HealthReport $State
     # What was installed before this update is not to be charged with its restart.
     Invoke-Survey $State
-    Send-CurrentGuest
+    $problem = Send-CurrentGuest
+    if ($problem) { throw $problem }
     # If the response is lost, a later run releases what may have been granted.
     $before = $State.cau
     if (-not $before) { $State.cau = [pscustomobject] @{ untilMs = 0; unused = $true } }

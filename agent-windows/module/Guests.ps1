@@ -11,8 +11,10 @@ $GuestListValidMs = $DayMs
 # Returns the request's body; nothing unless this is a host, or was one when it last listed a VM.
 function Read-GuestReport {
     $isHost = Test-HyperVHost
-    if (-not $isHost -and (Read-OptionalDocument 'guests').sent -notlike '*"name"*') { return }
-    $rows = @(if ($isHost) { Get-VmRow })
+    $sent = (Read-OptionalDocument 'guests').sent
+    $lastVms = @(if ($sent) { (ConvertFrom-Json $sent).vms })
+    if (-not $isHost -and -not $lastVms.Count) { return }
+    $rows = @(if ($isHost) { Get-VmRow $lastVms })
     if ($rows.Count -gt $GuestsMax) { throw "The host has more than $GuestsMax virtual machines." }
     $vms = foreach ($row in $rows) {
         $vm = [ordered] @{ name = Limit-Reason $row.Name; running = Test-VmRunning $row.State; clustered = $row.IsClustered }
@@ -32,11 +34,11 @@ function Send-GuestReport([string] $Json) {
     Invoke-Optional 'Recording the virtual machines' { Write-Document 'guests' @{ sent = $Json; atMs = Get-NowMs } }
 }
 
-# Before each request for a slot that can lead to a restart. Throws if the slot would be judged without the guests.
+# Before each request for a slot that can lead to a restart. Returns a problem if the slot would be judged without the guests.
 function Send-CurrentGuest {
     try { $json = Read-GuestReport } catch {
         $problem = "the virtual machines cannot be listed: $(Format-Failure $_)"
-        if ((Test-Elapsed (Read-OptionalDocument 'guests').atMs $GuestListValidMs) -and -not (Test-HealthOverride)) { throw $problem }
+        if ((Test-Elapsed (Read-OptionalDocument 'guests').atMs $GuestListValidMs) -and -not (Test-HealthOverride)) { return $problem }
         return Write-AgentLog WARN "The slot is requested although $problem"
     }
     if ($json) { Send-GuestReport $json }

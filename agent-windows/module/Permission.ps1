@@ -21,7 +21,8 @@ function Resolve-Permission([pscustomobject] $State, [pscustomobject] $Work) {
     try {
         $problem = if ($Work.restart) { Get-BuiltInProblem -MayBePaused:$Work.paused }
         if ($problem) { return Stop-Work $Work DEFERRED $problem $(if ($problem -eq $ExchangeNeedsScript) { 'SCRIPT_REQUIRED' }) }
-        if ($Work.restart) { Send-CurrentGuest }
+        $problem = if ($Work.restart) { Send-CurrentGuest }
+        if ($problem) { return Stop-Work $Work DEFERRED $problem GUESTS_UNKNOWN }
         # A request whose answer is lost may have been granted.
         $held = $Work.slot
         $Work.slot = $true

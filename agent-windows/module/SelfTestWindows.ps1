@@ -192,7 +192,7 @@ function Test-ClusterHealth([pscustomobject] $Settings) {
 }
 
 function Test-GuestList {
-    Invoke-SelfCheck 'Virtual machines' 'Install the feature Hyper-V-PowerShell, and start the service vmms. Without the list, the agent defers restarts.' {
+    Invoke-SelfCheck 'Virtual machines' 'Start the service vmms, and on a cluster node ClusSvc. Without the list, the agent defers restarts.' {
         if (-not (Test-HyperVHost)) { return New-Skip 'This machine is not a Hyper-V host.' }
         New-Pass "The agent can list the host's virtual machines (without replicas: $(@(Get-VmRow).Count))."
     }

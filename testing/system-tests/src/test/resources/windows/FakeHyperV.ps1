@@ -3,6 +3,7 @@
 # $Fake.vms          each has a name, and optionally state, clustered, replicationMode, startAction, guest (the name from Data Exchange) and biosGuid
 # $Fake.vmsLoadMs    how long after a start the host lists no VM
 # $Fake.stopped      with vmms in it, nothing can be read
+# $Fake.getVm        'missing' without the feature Hyper-V-PowerShell, or 'fails' after the first VM
 
 function Get-FakeVm {
     if ('vmms' -in $Fake.stopped) { throw 'Der Hyper-V-Verwaltungsdienst wird nicht ausgefuehrt.' }
@@ -21,12 +22,43 @@ function Get-VM {
         }
     }
 }
-function Hyper-V\Get-VM { Get-VM }
+function Hyper-V\Get-VM {
+    if ($Fake.getVm -eq 'missing') { throw [Management.Automation.CommandNotFoundException] "The module 'Hyper-V' could not be loaded." }
+    if ($Fake.getVm -ne 'fails') { return Get-VM }
+    Get-VM | Select-Object -First 1
+    throw 'Hyper-V encountered an error trying to access an object.'
+}
 
-# "Msvm_VirtualSystemSettingData": a checkpoint has an instance too, with the same identifier.
+# "Msvm_ComputerSystem": the host is an instance too, and the texts are translated (the class has the qualifier AMENDMENT).
+# EnabledState is 2 for running, 3 for off and 10 for starting. The same page gives 32768 for paused and 32769 for saved,
+# beside its table's 9 (quiesce) and 6 (enabled but offline), which `enabledState` can choose.
+function Get-FakeComputerSystem {
+    $vms = @(Get-FakeVm)
+    @{ Caption = 'Hostcomputersystem'; Name = $env:COMPUTERNAME; ElementName = $env:COMPUTERNAME; EnabledState = [uint16] 2 }
+    foreach ($vm in $vms) {
+        @{
+            Caption = 'Virtueller Computer'; Name = $vm.id; ElementName = $vm.name
+            EnabledState = [uint16] ($vm.enabledState ?? @{ Running = 2; Off = 3; Starting = 10; Paused = 32768; Saved = 32769 }[$vm.state ?? 'Running'])
+            ReplicationMode = [uint16] ('None', 'Primary', 'Replica', 'TestReplica', 'ExtendedReplica').IndexOf($vm.replicationMode ?? 'None')
+        }
+    }
+}
+
+# "Virtual Machine" in the Failover Cluster reference: the resource has the private property VmId. Other types lack it.
+function Get-FakeVmResource {
+    if ($Fake.nodes[$Fake.name] -eq 'Down') { throw 'The cluster service is not running.' }
+    @{ Type = 'IP Address'; PrivateProperties = @{ Address = '192.0.2.1' } }
+    foreach ($vm in Get-FakeVm | Where-Object { $_.clustered }) { @{ Type = 'Virtual Machine'; PrivateProperties = @{ VmId = $vm.id.ToLowerInvariant() } } }
+}
+
+# "Msvm_VirtualSystemSettingData": a checkpoint has an instance too, with the same identifier. AutomaticStartupAction is 2
+# for none, 3 for a restart if it was active, and 4 for always.
 function Get-FakeVmSetting {
     foreach ($vm in Get-FakeVm) {
-        @{ VirtualSystemIdentifier = $vm.id; VirtualSystemType = 'Microsoft:Hyper-V:System:Realized'; BIOSGUID = "{$($vm.biosGuid ?? $vm.id.Replace('A', 'B'))}" }
+        @{
+            VirtualSystemIdentifier = $vm.id; VirtualSystemType = 'Microsoft:Hyper-V:System:Realized'; BIOSGUID = "{$($vm.biosGuid ?? $vm.id.Replace('A', 'B'))}"
+            AutomaticStartupAction = [uint16] @{ Nothing = 2; StartIfRunning = 3; Start = 4 }[$vm.startAction ?? ($vm.clustered ? 'Nothing' : 'StartIfRunning')]
+        }
         @{ VirtualSystemIdentifier = $vm.id; VirtualSystemType = 'Microsoft:Hyper-V:Snapshot:Realized'; BIOSGUID = "{$([guid]::Empty)}" }
     }
 }

@@ -28,6 +28,8 @@ function Get-FakeClass([string] $Class) {
             @{ DeviceID = 'E:'; DriveType = 3; FileSystem = $Fake.unreadableVolume ? $null : 'ReFS' }
         }
         root\virtualization\v2:Msvm_VirtualSystemSettingData { Get-FakeVmSetting }
+        root\virtualization\v2:Msvm_ComputerSystem { Get-FakeComputerSystem }
+        root\MSCluster:MSCluster_Resource { Get-FakeVmResource }
         root\virtualization\v2:Msvm_KvpExchangeComponent { Get-FakeVmExchange }
         root\MSCluster:MSCluster_DiskPartition { @{ Path = 'E:' } }
         root\StandardCimv2:MSFT_Net???Setting { @{ DynamicPortRangeStartPort = $null }, @{ DynamicPortRangeStartPort = [uint16] ($Fake.dynamicStart ?? 49152) } }

@@ -386,6 +386,9 @@ public enum ProblemText implements MessageCode {
     DO_ADD_SCRIPT(
             "Give the agent a health script that moves Exchange's active databases away and checks their copies.",
             "Richten Sie für den Agent ein Prüfskript ein, das die aktiven Exchange-Datenbanken verschiebt und ihre Kopien prüft."),
+    DO_LIST_GUESTS(
+            "Start Hyper-V's management service vmms on the host. Or run 'Invoke-HotfleetAgent.ps1 -IgnoreFailedCheck' there, which allows its restart for an hour.",
+            "Starten Sie auf dem Host den Hyper-V-Verwaltungsdienst vmms. Oder führen Sie dort 'Invoke-HotfleetAgent.ps1 -IgnoreFailedCheck' aus, was den Neustart für eine Stunde erlaubt."),
     DO_FIX_POST_SCRIPT(
             "Install a corrected script with -PostScript. Or remove the cause, and run 'Invoke-HotfleetAgent.ps1 -IgnoreFailedCheck' on the machine.",
             "Installieren Sie mit -PostScript ein korrigiertes Skript. Oder beheben Sie die Ursache, und führen Sie auf dem Computer „Invoke-HotfleetAgent.ps1 -IgnoreFailedCheck“ aus."),

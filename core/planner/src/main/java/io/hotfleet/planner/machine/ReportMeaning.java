@@ -94,7 +94,9 @@ public record ReportMeaning(
         /// Another node or the witness is down, or the storage pool resynchronises.
         CLUSTER_NOT_READY,
         /// The agent returns its command because Hotfleet has withdrawn it. That is no trouble of the machine.
-        WITHDRAWN
+        WITHDRAWN,
+        /// A host cannot list its virtual machines, so it is unknown what its restart would take down.
+        GUESTS_UNKNOWN
     }
 
     public ReportMeaning(@Nullable ReportCode code, @Nullable String build) {

@@ -58,6 +58,7 @@ final class Remedies {
                     case SOURCE_UNREACHABLE -> ProblemText.DO_REACH_SOURCE;
                     case DISK_FULL -> ProblemText.DO_FREE_SPACE;
                     case SCRIPT_REQUIRED -> ProblemText.DO_ADD_SCRIPT;
+                    case GUESTS_UNKNOWN -> ProblemText.DO_LIST_GUESTS;
                     case DRAIN_FAILED -> ProblemText.DO_CHECK_ROLES;
                     case null, default -> ProblemText.DO_READ_LOG;
                 };

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a Hyper-V host reports about its virtual machines, and when.
 @BesideSharedStack
@@ -21,9 +22,10 @@ class GuestReportTest {
     @TempDir
     Path folder;
 
-    @Test
-    void theListOmitsReplicasAndInvalidGuestNames() throws IOException {
-        String report = onHost("""
+    @ParameterizedTest(name = "Get-VM {0}")
+    @ValueSource(strings = {"works", "missing", "fails"})
+    void theListOmitsReplicasAndInvalidGuestNames(String getVm) throws IOException {
+        String report = onHost("$Fake.getVm = '%s'; $Fake.nodes = @{ $Fake.name = 'Up' }\n".formatted(getVm) + """
                 $Fake.vms = @(
                     @{ name = 'DC 1'; guest = 'dc-1.corp.example'; biosGuid = 'A1' }
                     @{ name = 'failed over'; replicationMode = 'Replica'; guest = 'x' * 300; biosGuid = 'A2'; startAction = 'Nothing' }
@@ -60,6 +62,36 @@ class GuestReportTest {
 
                 $lists = foreach ($json in $Fake.service.guests) { "[$((ConvertFrom-Json $json).vms.name)]" }
                 "$lists $($Fake.calls)$($Fake.service.outcome)".Trim()""").strip()).isEqualTo(expected);
+    }
+
+    @Test
+    void withoutTheModuleOnlyAStoppedSavedOrPausedVmIsNotRunning() throws IOException {
+        assertThat(onHost("""
+                $Fake.getVm = 'missing'
+                $Fake.vms = @(0, 2, 3, 4, 6, 9, 10, 32768, 32769 | ForEach-Object { @{ name = '{0:D5}' -f $_; enabledState = $_ } })
+                "$([int[]] (ConvertFrom-Json (Read-GuestReport)).vms.Where({ $_.running }).name)\"""")).isEqualTo("0 2 4 10");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        $Fake.getVm = 'missing'; $Fake.vms = @()                           | install restart:
+        $Fake.brokenClass = 'Msvm_KvpExchangeComponent'                    | install restart:
+        $Fake.getVm = 'missing'; $Fake.brokenClass = 'Msvm_ComputerSystem' | : DEFERRED GUESTS_UNKNOWN the virtual machines cannot be listed
+        $Fake.stopped = 'vmms'                                             | : DEFERRED GUESTS_UNKNOWN the virtual machines cannot be listed""")
+    void aHostDefersItsRestartOnlyIfItHasNoListAtAll(String given, String expected) throws IOException {
+        assertThat(onHost(given + "; Invoke-FakeRun; \"$($Fake.calls): $($Fake.service.reports)\""))
+                .startsWith(expected);
+    }
+
+    @Test
+    void guestsKeepTheirLastNamesWhileTheseCannotBeRead() throws IOException {
+        String report = onHost("""
+                $Fake.vms[0].guest = 'dc-1'; Look 0
+                $Fake.brokenClass = 'Msvm_KvpExchangeComponent'; $Fake.vms += @{ name = 'b'; guest = 'dc-2' }; Look 60
+                $Fake.service.guests[-1]""");
+
+        assertThat(Json.parse(report).findValuesAsText("name")).containsExactly("a", "b");
+        assertThat(Json.parse(report).findValuesAsText("computerName")).containsExactly("dc-1");
     }
 
     @ParameterizedTest
