@@ -42,7 +42,9 @@ function Wait-Shutdown([pscustomobject] $Work) {
 
 function Wait-Boot([pscustomobject] $State, [pscustomobject] $Work) {
     $bootMs = Get-BootMs
-    if ($bootMs -le $Work.restartMs) { return Wait-Shutdown $Work }
+    # A restart that Windows has accepted needs no event, which a full log may have dropped.
+    $hasRestarted = if ($Work.openRequest) { Test-RestartedSince $Work.restartMs } else { $bootMs -gt $Work.restartMs }
+    if (-not $hasRestarted) { return Wait-Shutdown $Work }
     if ($Work.clears) { Set-StateValue $State clearedFor $Work.kb }
     if (-not $Work.downSeconds) { $Work.downSeconds = Get-SecondsSince $Work.restartMs }
     # Servicing may restart once more by itself, and must not take the roles down with it. The wait counts from the start.

@@ -17,6 +17,22 @@ function Select-NewRestartEvent([object[]] $Events, [pscustomobject] $Last) {
     }
 }
 
+# The boot time also moves when the clock is set, as it is when a saved guest resumes. It is overruled if Windows is
+# known to have been running at that time, and its log has no gap and no start since Watch-Restart last read it.
+function Test-RestartedSince([long] $TimeMs) {
+    if ((Get-BootMs) -le $TimeMs) { return $false }
+    $last = (Read-OptionalDocument 'state').boot
+    if (-not $last.event -or -not $last.runningMs -or $last.runningMs -gt $TimeMs) { return $true }
+    try { $events = @(Get-RestartEvent) } catch { return $true }
+    $last.event -notin $events.Key -or 'start' -in @(Select-NewRestartEvent $events $last | ForEach-Object { $_.Kind })
+}
+
+# A time that the latest start certainly precedes. If the clock is behind after the start, the agent's own notes are later.
+function Get-RunningMs([pscustomobject] $State) {
+    $notedMs = $State.surveyedMs, $State.work.activeMs, $State.work.restartMs | Sort-Object { [long] $_ } | Select-Object -Last 1
+    [Math]::Max((Get-NowMs), [long] $notedMs + 1)
+}
+
 # The worst cause that the events show. A dump is logged minutes after the start, so it may belong to the last cause.
 function Get-RestartCause([string[]] $Kinds, [string] $LastCause) {
     if ('bugcheck' -in $Kinds) { return 'STOP_ERROR' }
@@ -92,7 +108,7 @@ function Watch-Restart([pscustomobject] $State) {
     if (-not $last) { $last = [pscustomobject] @{ bootMs = 0; lookedMs = $State.surveyedMs; readMs = $State.surveyedMs; cause = 'CLEAN'; isOpen = $true } }
     $bootMs = Get-BootMs
     $hasMoved = [Math]::Abs($bootMs - $last.bootMs) -gt $BootDriftMsMax
-    if (-not $hasMoved -and -not $last.isOpen) { return }
+    if (-not $hasMoved -and -not $last.isOpen -and $last.runningMs) { return }
 
     $nowMs = Get-NowMs
     $next = @{ bootMs = $bootMs; lookedMs = $nowMs; readMs = $last.readMs; event = $last.event; cause = $last.cause; isReported = $last.isReported }
@@ -110,6 +126,7 @@ function Watch-Restart([pscustomobject] $State) {
     # The boot time also moves when the clock is set, so it counts only where the log has a gap.
     $hasGap = -not $last.event -or $last.event -notin $events.Key
     $hasRestarted = $hasMoved -and ('start' -in $kinds -or ($hasGap -and $bootMs -gt $last.lookedMs))
+    $next.runningMs = if ($hasRestarted -or 'start' -in $kinds) { Get-RunningMs $State } elseif ($last.runningMs) { $last.runningMs } else { $nowMs }
     $isWorse = $cause -ne 'UNKNOWN' -and $RestartCauses.IndexOf($cause) -gt $RestartCauses.IndexOf([string] $last.cause)
     # What happened before the agent's first look is not the fleet's history.
     if ($State.boot -and ($hasRestarted -or 'start' -in $kinds)) { Add-OutageReport $State $events $kinds.Count $bootMs }

@@ -101,10 +101,6 @@ function Get-BootMs {
     ([DateTimeOffset] (Get-CimInstance Win32_OperatingSystem -ErrorAction Stop).LastBootUpTime).ToUnixTimeMilliseconds()
 }
 
-function Test-RestartedSince([long] $TimeMs) {
-    (Get-BootMs) -gt $TimeMs
-}
-
 # Newest first. Get-WinEvent writes an error for a message that it cannot format, but returns the event all the same.
 function Get-LogEvent([string] $Log, [string] $Query, [int] $Max) {
     $records = @(Get-WinEvent -LogName $Log -FilterXPath $Query -MaxEvents $Max -ErrorAction SilentlyContinue -ErrorVariable failures)
