@@ -47,10 +47,12 @@ public record SlotRequest(LiveTransaction in, String holder, MaintenanceWindow.S
                         .toList());
     }
 
+    /// The caller commits the result before it passes it to [#slots], because a withdrawal is written too.
+    ///
     /// @param step null if the holder states none
-    RestartSlot forMachine(KnownFleet known, Member machine, AgentStep step) {
-        return grant(known, List.of(SlotCandidate.of(known.topology(), machine).at(step)))
-                .getFirst();
+    SlotGrants.Result forMachine(KnownFleet known, Member machine, AgentStep step) {
+        return grants(known)
+                .grant(List.of(SlotCandidate.of(known.topology(), machine).at(step)));
     }
 
     /// For a machine that is not of the fleet, and takes turns with the nodes of a cluster.
@@ -88,7 +90,12 @@ public record SlotRequest(LiveTransaction in, String holder, MaintenanceWindow.S
     }
 
     private List<RestartSlot> grant(KnownFleet known, List<SlotCandidate> candidates) {
-        return switch (grants(known).grant(candidates)) {
+        return slots(grants(known).grant(candidates));
+    }
+
+    /// Throws unless they were granted.
+    static List<RestartSlot> slots(SlotGrants.Result result) {
+        return switch (result) {
             case SlotGrants.Granted granted -> List.copyOf(granted.byUnit().values());
             case SlotGrants.Refused(String machine, Obstacle why) -> throw new SlotRefused(machine, why);
             case SlotGrants.Withdrawn(String machine, Obstacle why) ->

@@ -7,6 +7,7 @@ import io.hotfleet.patch.planner.store.SlotTables;
 import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.restart.RestartSlot;
+import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
@@ -102,11 +103,11 @@ class SlotResource {
             throw ProblemException.invalid("/holder", "must be agent if the request states a step");
         }
         Duration lease = Duration.ofSeconds(Objects.requireNonNullElse(body.seconds(), LEASE_SECONDS));
-        return fleets.change(fleet, in -> {
+        SlotGrants.Result result = fleets.change(fleet, in -> {
             KnownFleet known = in.known();
-
             return SlotRequest.now(in, body.holder(), lease).forMachine(known, member(known, machine), step);
         });
+        return SlotRequest.slots(result).getFirst();
     }
 
     @DELETE

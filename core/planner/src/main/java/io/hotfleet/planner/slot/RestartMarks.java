@@ -20,6 +20,10 @@ import org.jspecify.annotations.NullMarked;
 /// Notes a permission to restart with the machines that have to know of it, in the transaction that gives it.
 @NullMarked
 public record RestartMarks(LiveContext in, NearbyUnits units) {
+    // The prefixes of a turn's subject, which is stored.
+    private static final String OWN = "";
+    private static final String OF_HOST = "HOST_";
+    private static final String WITH_SLOT = "SLOT_";
 
     /// Whether the machine is a host, or claims a declared cluster.
     public boolean concern(int machine) {
@@ -49,11 +53,11 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
                     !dependencies.claimedNodes(carried.guest().machine()).isEmpty();
             changes.put(carried.guest().machine(), marks -> {
                 Marks away = marks.with(GuestWatch.restarting(marks, until, carried, stopped));
-                return claims ? withTurn(away, "HOST_", permission, until) : away;
+                return claims ? withTurn(away, OF_HOST, permission, until) : away;
             });
         }
         if (!dependencies.claimedNodes(machine).isEmpty()) {
-            changes.put(machine, marks -> withTurn(marks, "", permission, until));
+            changes.put(machine, marks -> withTurn(marks, OWN, permission, until));
         }
         GuestStarts starts = new GuestStarts(in, units);
         if (starts.isHost(machine)) {
@@ -79,6 +83,31 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
         }
     }
 
+    /// The machine has just been told to return its command. That uses up no turn of a claimant, whether it is the
+    /// machine itself or one of its guests.
+    void withdrawn(int machine) {
+        Dependencies dependencies = in.topology().dependencies();
+        Command open = dependencies.hasMachine(machine)
+                ? units.unit(in.topology().unitNumberOf(machine)).state().open()
+                : null;
+        if (open == null || open.machine() != machine) {
+            return;
+        }
+        String update = open.action().label(open.kb());
+        SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
+        changes.put(machine, marks -> withoutTurn(marks, OWN, update));
+        for (HostedMachines.Carried carried : dependencies.hosts().guestsOf(machine)) {
+            changes.put(carried.guest().machine(), marks -> withoutTurn(marks, OF_HOST, update));
+        }
+        changes.keySet().removeIf(other -> dependencies.claimedNodes(other).isEmpty());
+        units.changeMarks(changes);
+    }
+
+    private static Marks withoutTurn(Marks marks, String whose, String update) {
+        Set<String> subjects = Set.of(whose + update, whose + WITH_SLOT + update);
+        return marks.without(mark -> mark instanceof Mark.ClaimTurn turn && subjects.contains(turn.subject()));
+    }
+
     /// A claimant has one turn for each of its own and its host's updates. The turn begins anew with the first slot,
     /// because an agent downloads before it asks for one. Turns from before the newest release are forgotten.
     private Marks withTurn(Marks marks, String whose, RestartPermission permission, long until) {
@@ -91,7 +120,7 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
         Command command = permission.command();
         String update = command == null ? "" : command.action().label(command.kb());
         Mark.ClaimTurn turn =
-                new Mark.ClaimTurn(whose + (permission.slot().isPresent() ? "SLOT_" : "") + update, until);
+                new Mark.ClaimTurn(whose + (permission.slot().isPresent() ? WITH_SLOT : "") + update, until);
         return recent.entries().stream().anyMatch(turn::replaces) ? recent : recent.with(turn);
     }
 }

@@ -62,7 +62,7 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
 
     public record Outlook(Result result, @Nullable RestartSlot held) {}
 
-    /// Stores the slots if they are granted.
+    /// Stores the slots if they are granted. A withdrawal changes marks, so it has to be committed too.
     public Result grant(List<SlotCandidate> candidates) {
         SlotRules rules = rules(candidates);
         Result result = judge(rules, candidates);
@@ -70,8 +70,18 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
             granted.byUnit().forEach(in.state().slots()::put);
             wakeOrdered(granted.byUnit().keySet());
             markRestarts(candidates, rules.restraints());
+        } else if (result instanceof Withdrawn withdrawn) {
+            markWithdrawal(in.topology().find(withdrawn.machine()).orElseThrow());
         }
         return result;
+    }
+
+    private void markWithdrawal(Member member) {
+        WorkingSet units = new WorkingSet(in.state(), in.topology());
+        new RestartMarks(in, new NearbyUnits(in, units)).withdrawn(member.number());
+        if (!units.numbers().isEmpty()) {
+            units.save();
+        }
     }
 
     private void markRestarts(List<SlotCandidate> granted, Restraints before) {

@@ -6,9 +6,6 @@ import static io.hotfleet.planner.machine.AgentStep.FINISH;
 import static io.hotfleet.planner.machine.AgentStep.PREPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.planner.slot.StoppedWork;
-import io.hotfleet.planner.unit.Unit;
-import java.util.stream.Stream;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -16,25 +13,32 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.policy.Blocks;
+import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.slot.SlotGrants;
+import io.hotfleet.planner.slot.StoppedWork;
+import io.hotfleet.planner.unit.Unit;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// An agent that states its step returns a command that is stopped before its installer has begun.
-class StopMeansStopTest extends FleetStory {
+class StopMeansStopTest extends HostStory {
     private static final String WITHDRAWN = "WITHDRAWN ";
 
     enum Stop {
@@ -130,6 +134,61 @@ class StopMeansStopTest extends FleetStory {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"added-1", "host-1"})
+    void theNodesStillWaitForAClaimantWhoseRestartWasWithdrawnHoursAgo(String restarting) {
+        inJanuary();
+        create();
+        cluster("sql", 2);
+        servers("added", 1);
+        for (String node : List.of("sql-1", "sql-2", "added-1")) {
+            fleet.reportFacts(number(node), new Membership.Reported(List.of(), "sql", null));
+        }
+        if (restarting.equals("host-1")) {
+            servers("host", 1);
+            lists("host-1", "added-1");
+        }
+        hold("sql");
+        settle();
+        assertThat(step(restarting, DOWNLOAD)).isEqualTo("GRANTED");
+        steer(JANUARY).pause();
+        assertThat(step(restarting, PREPARE)).startsWith(WITHDRAWN);
+        returnCommand(command(restarting));
+        settle(Duration.ofHours(5));
+        if (restarting.equals("host-1")) {
+            steer(JANUARY).skip(List.of("added-1"));
+        }
+        steer(JANUARY).resume();
+        settle();
+        assertThat(step(restarting, APPLY)).isEqualTo("GRANTED");
+
+        fleet.lift("freeze");
+        settle();
+
+        assertThat(open()).containsExactly(restarting + " " + BASELINE + " restart");
+    }
+
+    /// Its pre-script may have stopped its guests, so it waits until they are known to run, as after a restart.
+    @Test
+    void aHostThatWasStoppedTwiceKeepsItsTurnAndCausesNoProblem() {
+        createReported();
+        settle();
+
+        for (int pause = 0; pause < 2; pause++) {
+            assertThat(step("hv-1", PREPARE)).isEqualTo("GRANTED");
+            steer(JANUARY).pause();
+            assertThat(step("hv-1", APPLY)).startsWith(WITHDRAWN);
+            returnCommand(command("hv-1"));
+            settle(Duration.ofMinutes(2));
+            assertThat(open()).isEmpty();
+
+            steer(JANUARY).resume();
+            settle(Duration.ofMinutes(HostOutage.RETURN_MINUTES));
+            assertThat(open()).containsExactly(FIRST_HOST);
+            assertThat(Problems.of(fleet.context())).isEmpty();
+        }
+    }
+
     @Test
     void aResumeBeforeTheAgentsReportBringsTheCommandBack() {
         inJanuary();
@@ -210,6 +269,13 @@ class StopMeansStopTest extends FleetStory {
         new Holds(fleet).pause("operator", null);
 
         assertThat(step("web-1", APPLY)).isEqualTo(WITHDRAWN + "FLEET_PAUSED");
+        returnCommand(command("web-1"));
+        settle();
+        assertThat(open()).isEmpty();
+
+        new Holds(fleet).resume(false);
+        settle(Duration.ZERO);
+        assertThat(command("web-1").action()).isEqualTo(Command.Action.FIX);
     }
 
     @Test
@@ -260,7 +326,8 @@ class StopMeansStopTest extends FleetStory {
     }
 
     private List<String> finishing(String rollout) {
-        List<Integer> units = fleet.context().topology().units().map(Unit::number).toList();
+        List<Integer> units =
+                fleet.context().topology().units().map(Unit::number).toList();
         return new StoppedWork(fleet.context()).finishing(rollout(rollout), () -> units);
     }
 
