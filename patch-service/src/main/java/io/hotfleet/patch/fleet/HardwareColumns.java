@@ -21,12 +21,13 @@ final class HardwareColumns {
     private HardwareColumns() {}
 
     static ReportedHardware read(Row machine) {
-        String vms = machine.getString("vms");
-        return new ReportedHardware(
-                machine.getString("hardware_id"),
-                vms == null
-                        ? List.of()
-                        : StoredJson.read(JSON, vms, StoredVms.class).vms());
+        return new ReportedHardware(machine.getString("hardware_id"), vms(machine.getString("vms")));
+    }
+
+    static List<ReportedVm> vms(@Nullable String column) {
+        return column == null
+                ? List.of()
+                : StoredJson.read(JSON, column, StoredVms.class).vms();
     }
 
     static @Nullable String vms(ReportedHardware hardware) {

@@ -79,7 +79,7 @@ class ReportedFactsTest extends LiveTest {
         Api.put(fleet.path("/machines/hv-2/agent/guests"), list).ok();
 
         Api.post(fleet.path("/machine-edits"), """
-                {"machines": ["dc-1"], "placements": "DISMISS", "host": "HV-2"}""").ok();
+                {"machines": ["dc-1"], "placements": "DISMISS", "host": "hv-2"}""").ok();
         Api.put(fleet.path("/machines/hv-2/agent/guests"), "{\"vms\": []}").ok();
         assertThat(Api.get(fleet.path("/machines/hv-2/placement"))
                         .get("otherVms")
