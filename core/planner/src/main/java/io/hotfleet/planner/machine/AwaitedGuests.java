@@ -25,7 +25,7 @@ public record AwaitedGuests(
 
     /// Those that are not known to run again.
     ///
-    /// @param ran how many ran before the restart, without those that have moved since
+    /// @param ran how many ran before the restart, without those that moved before they had counted
     /// @param machines the numbers of the machines that show by themselves whether they are up
     /// @param vms the others, as the hash codes of their names on the host's list, which keeps the mark short
     public record Pending(int ran, List<Integer> machines, List<Integer> vms) {

@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -76,15 +77,17 @@ public record ReportedGuests(FleetTransaction in) {
         List<ReportedVm> remembered = host.hardware().vms().stream()
                 .filter(vm -> vm.listed() || listedMs - vm.unlistedMs() < OMISSION_MAX.toMillis())
                 .toList();
-        Map<String, List<ReportedVm>> known = remembered.stream().collect(Collectors.groupingBy(ReportedVm::name));
+        Map<String, List<ReportedVm>> unmatched = remembered.stream()
+                .collect(Collectors.groupingBy(ReportedVm::name, Collectors.toCollection(ArrayList::new)));
         List<ReportedVm> now = new ArrayList<>();
         for (ReportedVm entry : listed) {
             ReportedVm vm = entry.listedAt(listedMs);
-            ReportedVm merged = known.getOrDefault(vm.name(), List.of()).stream()
-                    .filter(vm::isSameAs)
-                    .findFirst()
-                    .map(vm::after)
-                    .orElse(vm);
+            // An imported copy can have the name and the id of its original, so each earlier entry is used once.
+            List<ReportedVm> namesakes = unmatched.getOrDefault(vm.name(), new ArrayList<>());
+            Optional<ReportedVm> earlier =
+                    namesakes.stream().filter(vm::isSameAs).findFirst();
+            earlier.ifPresent(namesakes::remove);
+            ReportedVm merged = earlier.map(vm::after).orElse(vm);
             now.add(confirms && merged.running() ? merged.listedAt(listedMs) : merged);
         }
         Set<ReportedVm> notBack = Set.copyOf(notBack(host));

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 ///    its slot just before it restarts, so the last note is the right one.
 /// 2. Half an hour after the host's return, the mark ends unless the restart has brought an update and at least half of
 ///    them are still off. Otherwise the host gets [Mark.Kind#GUESTS_OFF] for that update.
-/// 3. While they stay off, they also count against each later update, which has evidently not cured them.
+/// 3. While they stay off, they also count against each later update, which has evidently not cured them. A move no
+///    longer excuses them, because emptying a broken host must not release its update to the next one.
 /// 4. Once fewer than half are off, the mark ends, and so does the evidence. It stays only against an update that the
 ///    host has replaced since, because that may have been the cure.
 @NullMarked
@@ -108,12 +109,15 @@ public record GuestStarts(LiveContext in, NearbyUnits units) {
     /// Null if nothing changes.
     private @Nullable UnaryOperator<Marks> reviewed(UnitSnapshot unit, Node host, AwaitedGuests before) {
         HostLoad load = new HostLoad(in, units, host.machine());
+        boolean excusesMoves = !before.isMalfunction();
+        Pending expected = excusesMoves ? load.withoutMovedMachines(before.pending()) : before.pending();
         AwaitedGuests awaited =
-                timed(unit, host, withUpdate(host, before)).with(load.withoutReturnedMachines(before.pending()));
+                timed(unit, host, withUpdate(host, before)).with(load.withoutReturnedMachines(expected));
         boolean isDue = awaited.until() <= in.minute();
         // Until then, a list that shows them as running may still be the one from before the restart.
         if (isDue || (awaited.isMalfunction() && !awaited.isHostAway())) {
-            Pending off = load.withoutRunningVms(awaited.pending());
+            Pending off =
+                    load.withoutRunningVms(excusesMoves ? load.withoutMovedVms(awaited.pending()) : awaited.pending());
             boolean followsUpdate = awaited.kb() != null && host.restarts() > awaited.restarts();
             if (!off.isHalfOrMore() || !(followsUpdate || awaited.isMalfunction())) {
                 return marks -> withoutAwaited(awaited.isMalfunction() ? withoutEvidence(host, marks) : marks);

@@ -11,9 +11,9 @@ import io.hotfleet.planner.state.NearbyUnits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -59,14 +59,22 @@ record HostLoad(LiveContext in, NearbyUnits units, int host) {
         return guest.online() || guest.marks().isExcusedByHost();
     }
 
-    /// Without the machines that are back or have moved.
+    Pending withoutMovedMachines(Pending pending) {
+        List<Integer> remaining = machinesOnHost(pending);
+        return new Pending(pending.ran() - pending.machines().size() + remaining.size(), remaining, pending.vms());
+    }
+
+    /// Without the machines that are back on this host.
     Pending withoutReturnedMachines(Pending pending) {
+        List<Integer> onHost = machinesOnHost(pending);
+        prefetch(onHost);
         List<Integer> remaining = new ArrayList<>(pending.machines());
-        remaining.removeIf(this::hasMoved);
-        int moved = pending.machines().size() - remaining.size();
-        prefetch(remaining);
-        remaining.removeIf(machine -> isBack(node(machine)));
-        return new Pending(pending.ran() - moved, List.copyOf(remaining), pending.vms());
+        remaining.removeIf(machine -> onHost.contains(machine) && isBack(node(machine)));
+        return new Pending(pending.ran(), List.copyOf(remaining), pending.vms());
+    }
+
+    private List<Integer> machinesOnHost(Pending pending) {
+        return pending.machines().stream().filter(machine -> !hasMoved(machine)).toList();
     }
 
     private static boolean isBack(Node guest) {
@@ -76,7 +84,7 @@ record HostLoad(LiveContext in, NearbyUnits units, int host) {
 
     /// Whether one of the machines still has time, because the fleet allows more than half an hour for a return.
     boolean expectsAny(Pending pending) {
-        return pending.machines().stream()
+        return machinesOnHost(pending).stream()
                 .anyMatch(machine -> node(machine).marks().restartsWithHost());
     }
 
@@ -90,27 +98,28 @@ record HostLoad(LiveContext in, NearbyUnits units, int host) {
                 .stream().noneMatch(guest -> guest.host().machine() == host);
     }
 
-    /// Without the other virtual machines that the host lists as running, or that have moved.
+    /// Without the other virtual machines that the host no longer lists, or that it has kept as a stopped copy.
+    Pending withoutMovedVms(Pending pending) {
+        Set<Integer> present =
+                keys(vm -> vm.running() || !(vm.copy() || placements().runsOnAnyHost(vm)));
+        List<Integer> remaining =
+                pending.vms().stream().filter(present::contains).toList();
+        return new Pending(pending.ran() - pending.vms().size() + remaining.size(), pending.machines(), remaining);
+    }
+
+    /// Without the other virtual machines that the host lists as running.
     Pending withoutRunningVms(Pending pending) {
-        if (pending.vms().isEmpty()) {
-            return pending;
-        }
-        Map<Integer, List<ReportedVm>> byKey =
-                placements().vmsOf(host).stream().collect(Collectors.groupingBy(HostLoad::key));
-        List<Integer> off = new ArrayList<>();
-        int moved = 0;
-        for (int key : pending.vms()) {
-            List<ReportedVm> named = byKey.getOrDefault(key, List.of());
-            if (named.stream().anyMatch(ReportedVm::running)) {
-                continue;
-            }
-            if (named.stream().allMatch(vm -> vm.copy() || placements().runsOnAnyHost(vm))) {
-                moved++;
-            } else {
-                off.add(key);
-            }
-        }
-        return new Pending(pending.ran() - moved, pending.machines(), List.copyOf(off));
+        Set<Integer> running = keys(ReportedVm::running);
+        List<Integer> off =
+                pending.vms().stream().filter(key -> !running.contains(key)).toList();
+        return new Pending(pending.ran(), pending.machines(), off);
+    }
+
+    private Set<Integer> keys(Predicate<ReportedVm> selected) {
+        return placements().vmsOf(host).stream()
+                .filter(selected)
+                .map(HostLoad::key)
+                .collect(Collectors.toSet());
     }
 
     private static int key(ReportedVm vm) {

@@ -149,6 +149,17 @@ class CopiesOfGuestsTest extends HostStory {
         assertThat(guestsOf("hv-2")).containsExactly("dc-2");
     }
 
+    @Test
+    void stoppedClonesWithOneNameOnOneHostStayTheMachinesThatTheyWere() {
+        silent.addAll(names("dc", 2));
+        createClones("dc-1", "dc-2");
+        listsVms("hv-1", cloned("Template", "dc-1"), cloned("Template", "dc-2"));
+
+        ReportedVm saved = new ReportedVm("Template", null, TEMPLATE, false, false, false);
+        listsVms("hv-1", saved, saved);
+        assertThat(guestsOf("hv-1")).containsExactly("dc-1", "dc-2");
+    }
+
     private void restartAndList(String host, List<ReportedVm> booting, List<ReportedVm> started) {
         settle(Duration.ofMinutes(20));
         assertThat(slot(host, "agent")).isEqualTo("GRANTED");

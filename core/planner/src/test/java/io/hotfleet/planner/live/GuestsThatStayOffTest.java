@@ -187,6 +187,36 @@ class GuestsThatStayOffTest extends HostStory {
     }
 
     @Test
+    void movingTheVirtualMachinesOffTheBrokenHostDoesNotReleaseTheUpdate() {
+        createMalfunction();
+        lists("hv-2", "a");
+        lists("hv-1");
+        settle(SOAK);
+        lists("hv-1");
+        settle(SOAK);
+
+        assertThat(malfunctions()).containsExactly("hv-1");
+        assertThat(work()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGuestOfTheFleetThatIsStartedOnAnotherHostIsExcusedOnlyBeforeItHasCounted(boolean hasCounted) {
+        createPilot();
+        place("hv-1", "app-1");
+        settle();
+        switchOff("app-1");
+        finish("hv-1");
+        settle();
+        settle(Duration.ofMinutes(hasCounted ? 30 : 20));
+
+        place("hv-2", "app-1");
+        switchOn("app-1");
+        settle(HALF_AN_HOUR);
+        assertThat(malfunctions()).hasSize(hasCounted ? 1 : 0);
+    }
+
+    @Test
     void anAcceptanceEndsItAlsoForLaterUpdates() {
         createMalfunction();
         steer(JANUARY).accept(List.of("hv-1"));
