@@ -124,7 +124,7 @@ public enum ProblemType {
     MACHINE_REFUSED(422, "The machine was rejected"),
 
     /// Another machine of the fleet has the same `hardwareId`.
-    /// Fix: Use that machine's name. If one is a clone, give it its own hardware ID.
+    /// Fix: Use that machine's name. If this is a clone, add it to the fleet under its own name before it enrols.
     HARDWARE_KNOWN(409, "The hardware ID belongs to another machine"),
     /// A machine with this name is registered with a different `hardwareId`.
     /// Fix: Choose another name, or update the hardware ID of the registered machine.

@@ -87,8 +87,8 @@ public final class Inventory {
         return new Batch(written, new Counts(changes.size(), 0, changes.size() - replaced, replaced));
     }
 
-    /// A hardware id is unique within its fleet. The whole batch is refused: nobody would learn which machine a
-    /// renamed one became.
+    /// Only a clone's enrolment gives a machine the hardware id of another. The whole batch is refused: nobody would
+    /// learn which machine a renamed one became.
     private void checkHardware(List<Told> told) {
         Map<String, MachineId> owners = new HashMap<>();
         stored.values().stream()
@@ -97,9 +97,11 @@ public final class Inventory {
         List<Fault> errors = new ArrayList<>();
         for (int index = 0; index < told.size(); index++) {
             Told item = told.get(index);
-            MachineId owner = item.hardwareId() == null
-                    ? item.machine()
-                    : owners.computeIfAbsent(item.hardwareId(), _ -> item.machine());
+            Machine before = stored.get(item.machine());
+            boolean keepsItsId = item.hardwareId() == null
+                    || (before != null && item.hardwareId().equals(before.hardwareId()));
+            MachineId owner =
+                    keepsItsId ? item.machine() : owners.computeIfAbsent(item.hardwareId(), _ -> item.machine());
             if (!owner.equals(item.machine())) {
                 String detail = "'" + item.hardwareId() + "' is already the hardware ID of '" + owner + "'.";
                 errors.add(Fault.at("/" + index + "/hardwareId", detail));
@@ -108,8 +110,8 @@ public final class Inventory {
         if (!errors.isEmpty()) {
             throw new ProblemException(
                     ProblemType.HARDWARE_KNOWN,
-                    "A hardware ID can belong to only one machine. Use the name under which that machine is"
-                            + " registered, or omit the ID.",
+                    "The hardware ID belongs to another machine. Use the name under which that machine is"
+                            + " registered, or omit the ID. A clone gets its ID when it enrols.",
                     errors);
         }
     }

@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -110,9 +109,10 @@ public class MachineStore {
                         .replaceWithVoid();
     }
 
-    public Uni<Optional<Machine>> lockHardware(SqlClient client, FleetId fleet, String hardwareId) {
-        return machines(client, fleet, BY_HARDWARE + " for update", fleet.value(), new String[] {hardwareId})
-                .map(found -> found.stream().findFirst());
+    /// Several if they are clones.
+    public Uni<List<Machine>> lockHardware(SqlClient client, FleetId fleet, String hardwareId) {
+        return machines(
+                client, fleet, BY_HARDWARE + " order by name for update", fleet.value(), new String[] {hardwareId});
     }
 
     /// The machines whose names may mean the same host.

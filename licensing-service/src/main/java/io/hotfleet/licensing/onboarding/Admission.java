@@ -12,28 +12,30 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Who a connecting machine is. Pure: the machines that share its name or hardware in, the machine to write out.
 ///
-/// Known hardware under a name that may be its own stays the machine it is, under the name it has; under another one it
-/// is a conflict, since clones share their hardware ids. A name that an inventory told without hardware is this
-/// machine's. A name that belongs to other hardware is a conflict.
+/// Known hardware under a name that may be its own stays the machine it is, under the name it has. A name that an
+/// inventory lists without hardware is this machine's, also if it is a clone, which shares the hardware id of another.
+/// Known hardware under a name that the fleet lacks is a conflict, and so is a name that belongs to other hardware.
 record Admission(Machine machine, boolean isNew) {
     /// A machine that nobody told of before has neither taken a licence nor opted in.
     private static final Map<Fact, String> FRESH = Map.of(Fact.LICENCE, "disabled", Fact.OPT_IN, "false");
 
     static Admission of(Connection connection, List<Machine> known, Instant now) {
-        Optional<Machine> same = known.stream()
-                .filter(machine -> connection.hardware().isOf(machine))
-                .findFirst();
+        List<Machine> withHardware =
+                known.stream().filter(connection.hardware()::isOf).toList();
+        Optional<Machine> same = namesake(connection, withHardware, machine -> true);
         if (same.isPresent()) {
-            if (!HostName.mayBeOne(same.get().id().value(), connection.machine().value())) {
-                throw shared(connection, same.get().id());
-            }
             return new Admission(told(same.get(), connection, now), false);
         }
-        Optional<Machine> namesake = namesake(connection, known);
+        Optional<Machine> namesake = namesake(
+                connection, known, machine -> machine.hardwareId() == null || Hardware.isName(machine.hardwareId()));
+        if (namesake.isEmpty() && !withHardware.isEmpty()) {
+            throw shared(connection, withHardware.getFirst().id());
+        }
         if (namesake.isEmpty()) {
             Timeline timeline = Timeline.from(now, new Facts(FRESH).with(connection.facts()));
             return new Admission(
@@ -74,13 +76,16 @@ record Admission(Machine machine, boolean isNew) {
                         .formatted(name));
     }
 
-    /// The machine of this very name, else the one that the name may mean; other hardware is another machine.
-    private static Optional<Machine> namesake(Connection connection, List<Machine> known) {
+    /// The machine of this very name, else the one that the name may mean.
+    ///
+    /// @param mayBeMeant which machines another spelling can mean, because other hardware is another machine
+    private static Optional<Machine> namesake(
+            Connection connection, List<Machine> known, Predicate<Machine> mayBeMeant) {
         Optional<Machine> exact = known.stream()
                 .filter(machine -> machine.id().equals(connection.machine()))
                 .findFirst();
         List<Machine> alike = known.stream()
-                .filter(machine -> machine.hardwareId() == null || Hardware.isName(machine.hardwareId()))
+                .filter(mayBeMeant)
                 .filter(machine -> HostName.mayBeOne(
                         machine.id().value(), connection.machine().value()))
                 .toList();
@@ -108,9 +113,9 @@ record Admission(Machine machine, boolean isNew) {
     private static ProblemException shared(Connection connection, MachineId known) {
         return new ProblemException(
                 ProblemType.HARDWARE_KNOWN,
-                ("'%s' has the hardware ID '%s', which is already registered for '%s'. If they are clones,"
-                                + " give one of them its own ID. If '%3$s' was renamed, change its hardware ID with PUT"
-                                + " /api/v1/fleets/{fleet}/machines, and connect again.")
+                ("'%s' has the hardware ID '%s', which is already registered for '%s'. If it is a clone,"
+                                + " add it to the fleet under its own name, and connect again. If '%3$s' was renamed,"
+                                + " also run 'hotfleet machine reset' for that name.")
                         .formatted(connection.machine(), connection.hardware().stored(), known));
     }
 }

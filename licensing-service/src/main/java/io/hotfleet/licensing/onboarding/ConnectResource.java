@@ -58,8 +58,8 @@ class ConnectResource {
             description = "The call is idempotent. A machine is identified by its hardware ID, or by its name if that"
                     + " ID is a placeholder. For a registered machine, the call updates the facts and does not"
                     + " count as a use of the token, unless the machine presents a new key. Its name may differ"
-                    + " from the registered one in case, in its domain or by NetBIOS truncation; any other name is"
-                    + " a conflict, because clones share hardware IDs. `licence` and `optIn` are set by an operator"
+                    + " from the registered one in case, in its domain or by NetBIOS truncation. Clones share a hardware"
+                    + " ID, so any other name is a conflict unless the fleet already lists it. `licence` and `optIn` are set by an operator"
                     + " and must not be reported.")
     @APIResponse(responseCode = "201", description = "The machine was added to the fleet")
     @APIResponse(responseCode = "200", description = "The machine was already registered, and its facts were updated")

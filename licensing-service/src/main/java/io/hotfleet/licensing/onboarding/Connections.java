@@ -12,6 +12,7 @@ import io.hotfleet.postgres.Sql;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.hotfleet.windows.HostName;
 import io.quarkus.logging.Log;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Row;
@@ -119,12 +120,19 @@ class Connections {
     private Uni<List<Machine>> known(SqlClient client, FleetId fleet, Connection connection) {
         return machines.lockHardware(client, fleet, connection.hardware().stored())
                 .flatMap(hardware -> machines.lock(client, fleet, List.of(connection.machine()))
-                        .map(named -> Stream.concat(hardware.stream(), named.stream())
-                                .distinct()
-                                .toList()))
-                .flatMap(known -> known.isEmpty()
-                        ? machines.lockAlike(client, fleet, connection.machine())
-                        : Uni.createFrom().item(known));
+                        .map(named -> union(hardware, named)))
+                .flatMap(known -> known.stream().anyMatch(machine -> mayBeNamed(machine, connection))
+                        ? Uni.createFrom().item(known)
+                        : machines.lockAlike(client, fleet, connection.machine())
+                                .map(alike -> union(known, alike)));
+    }
+
+    private static boolean mayBeNamed(Machine machine, Connection connection) {
+        return HostName.mayBeOne(machine.id().value(), connection.machine().value());
+    }
+
+    private static List<Machine> union(List<Machine> some, List<Machine> others) {
+        return Stream.concat(some.stream(), others.stream()).distinct().toList();
     }
 
     /// @param wasAdded whether an operator has added the machine since this token refused it. It then costs no use,

@@ -55,7 +55,40 @@ class AdmissionTest {
                 .satisfies(problem(ProblemType.HARDWARE_KNOWN))
                 .hasMessageContaining("'web-1'")
                 .hasMessageContaining("'web-2'")
-                .hasMessageContaining("clones");
+                .hasMessageContaining("If it is a clone, add it");
+    }
+
+    @Test
+    void aCloneThatTheFleetListsIsAdmittedAndThenKnownUnderItsOwnName() {
+        Machine original = machine("web-2", "hw-1");
+
+        Admission first = Admission.of(CONNECTION, List.of(original, machine("WEB-1.contoso.example", null)), NOW);
+        Admission again = Admission.of(CONNECTION, List.of(original, first.machine()), NOW);
+
+        assertThat(first.isNew()).isTrue();
+        assertThat(first.machine().id()).isEqualTo(new MachineId("WEB-1.contoso.example"));
+        assertThat(first.machine().hardwareId()).isEqualTo("hw-1");
+        assertThat(again).isEqualTo(new Admission(first.machine(), false));
+    }
+
+    @Test
+    void aCloneTakesNoNameFromOtherHardware() {
+        List<Machine> known = List.of(machine("web-2", "hw-1"), machine("web-1", "hw-2"));
+
+        assertThatThrownBy(() -> Admission.of(CONNECTION, known, NOW))
+                .satisfies(problem(ProblemType.MACHINE_NAME_TAKEN));
+    }
+
+    @Test
+    void aShortNameMeansNoneOfSeveralClones() {
+        List<Machine> known = List.of(machine("web-1.a.example", "hw-1"), machine("web-1.b.example", "hw-1"));
+
+        assertThatThrownBy(() -> Admission.of(CONNECTION, known, NOW))
+                .satisfies(problem(ProblemType.MACHINE_NAME_TAKEN));
+        assertThat(Admission.of(connection("hw-1", "web-1.b.example"), known, NOW)
+                        .machine()
+                        .id())
+                .isEqualTo(new MachineId("web-1.b.example"));
     }
 
     @Test

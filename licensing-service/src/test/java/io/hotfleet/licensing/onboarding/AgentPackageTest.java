@@ -117,6 +117,30 @@ class AgentPackageTest {
     }
 
     @Test
+    void clonesEnrolUnderTheirOwnNamesWithOneKeyEach() throws IOException {
+        add("web-1");
+        add("web-2");
+        String token = packageToken(5);
+        MachineKey second = new MachineKey(SigningKey.generate());
+        send(key, "POST", "connect", token, "template", "web-1", "off").statusCode(201);
+
+        send(key, "PUT", "node-facts", null, "template", "web-2", "off").statusCode(409);
+        send(second, "POST", "connect", token, "template", "web-1", "off").statusCode(409);
+        send(second, "POST", "connect", token, "template", "web-3", "off").statusCode(409);
+        send(second, "POST", "connect", token, "template", "WEB-2.contoso.example", "off")
+                .statusCode(201);
+        send(second, "POST", "connect", token, "template", "WEB-2.contoso.example", "off")
+                .statusCode(200);
+        send(second, "PUT", "node-facts", null, "template", "WEB-2.contoso.example", "running")
+                .statusCode(204);
+
+        assertThat(Rest.get(FLEET + "/machines").getList("items.facts.vbs")).containsExactly("off", "running");
+        json("""
+                [{"machine": "web-1", "hardwareId": "template", "facts": {"product": "windows-server-2025"}},
+                 {"machine": "web-2", "hardwareId": "template", "facts": {"product": "windows-server-2025"}}]""").put(FLEET + "/machines").then().statusCode(200);
+    }
+
+    @Test
     void listKeepsOnlyTheLatestStrangersOfAValidToken() throws IOException {
         add("a-very-long-server-name");
         String token = packageToken(1);
@@ -178,9 +202,14 @@ class AgentPackageTest {
     }
 
     private ValidatableResponse send(String method, String route, String token, String machine, String vbs) {
+        return send(key, method, route, token, "hw-" + machine, machine, vbs);
+    }
+
+    private static ValidatableResponse send(
+            MachineKey key, String method, String route, String token, String hardware, String machine, String vbs) {
         String url = RestAssured.baseURI + ":" + RestAssured.port + "/api/v1/" + route;
         return json("""
-                {"hardwareId": "hw-%s", "machine": "%s", "facts": {"product": "windows-server-2025", "vbs": "%s"}}""".formatted(machine, machine, vbs))
+                {"hardwareId": "%s", "machine": "%s", "facts": {"product": "windows-server-2025", "vbs": "%s"}}""".formatted(hardware, machine, vbs))
                 .headers(token == null ? Map.of() : Map.of("Authorization", "Bearer " + token))
                 .header("DPoP", key.proof(method, url, null, Instant.now()))
                 .request(method, url)

@@ -76,14 +76,14 @@ class OnboardingTest {
     }
 
     @Test
-    void aCloneIsAConflictThatNamesBoth() {
+    void aCloneThatTheFleetLacksIsAConflictThatNamesBoth() {
         String secret = token("{}").getString("secret");
         connect(secret, "{4C4C4544-0051-3210-8052-B4C04F4B3332}", "web-1").statusCode(201);
 
         JsonPath problem = problem(connect(secret, "4c4c4544-0051-3210-8052-b4c04f4b3332", "web-2"), 409);
 
         assertThat(problem.getString("type")).isEqualTo("urn:hotfleet:problem:hardware-known");
-        assertThat(problem.getString("detail")).contains("'web-1'", "'web-2'", "clones");
+        assertThat(problem.getString("detail")).contains("'web-1'", "'web-2'", "clone");
         assertThat(Rest.get(FLEET + "/machines").getList("items.machine")).containsExactly("web-1");
     }
 
