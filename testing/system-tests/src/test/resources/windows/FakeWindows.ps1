@@ -225,7 +225,7 @@ function Get-CimInstance {
     if ($ClassName -eq $Fake.brokenClass) { throw "Invalid class ${Namespace}:$ClassName" }
     switch ($ClassName) {
         Win32_ComputerSystem { @{ DNSHostName = $Fake.name; Domain = $Fake.domain; Manufacturer = 'Contoso' } }
-        Win32_ComputerSystemProduct { @{ UUID = "hw-$($Fake.name)$($Fake['clone'])" } }
+        Win32_ComputerSystemProduct { @{ UUID = $Fake['biosGuid'] ?? "hw-$($Fake.name)$($Fake['clone'])" } }
         Win32_SystemEnclosure { @{ SMBIOSAssetTag = $Fake.assetTag ?? 'none' } }
         Win32_Processor { @{ NumberOfCores = 8 } }
         Win32_OperatingSystem { @{ LastBootUpTime = ConvertTo-FakeDate $Fake.bootMs; TotalVisibleMemorySize = 16000000ul; FreePhysicalMemory = 6000000ul } }
