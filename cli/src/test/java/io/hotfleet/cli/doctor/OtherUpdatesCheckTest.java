@@ -32,7 +32,8 @@ class OtherUpdatesCheckTest {
         List<InstalledCount> installed = List.of(new InstalledCount(PRODUCT, null, 1));
         return OtherUpdatesCheck.notImported(
                 new FleetOverview(
-                        "a", at, null, 1, null, null, null, null, 0, installed, null, 0, null, 0, null, 0, null, null),
+                        "a", at, null, 1, null, null, null, null, 0, installed, null, 0, null, 0, null, 0, null, null,
+                        null),
                 CATALOGUE);
     }
 }

@@ -24,6 +24,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
@@ -59,6 +60,7 @@ class AgentResource {
             String fleet,
             boolean simulated,
             String url,
+            boolean reachable,
             FleetOverview counts,
             MachinePage page,
             @Nullable Page<UnverifiedMachine> unverified)
@@ -74,6 +76,7 @@ class AgentResource {
                 fleet,
                 rollouts.fleet(fleet).simulated(),
                 address.console().map(URI::toString).orElse(""),
+                address.isReachable(),
                 inventory.counts(fleet),
                 inventory.machines(fleet, filter),
                 unverified(fleet));
@@ -96,10 +99,17 @@ class AgentResource {
     @POST
     @Path("package")
     public Response download(
-            @PathParam("fleet") String fleet, @RestForm int hours, @RestForm int uses, @RestForm boolean upgrade) {
+            @PathParam("fleet") String fleet,
+            @RestForm int hours,
+            @RestForm int uses,
+            @RestForm boolean upgrade,
+            @RestForm @Nullable String label) {
         byte[] zip = upgrade
                 ? licensing.upgradePackage(fleet)
-                : licensing.agentPackage(fleet, new AdministeredLicensing.TokenRequest("agent package", hours, uses));
+                : licensing.agentPackage(
+                        fleet,
+                        new AdministeredLicensing.TokenRequest(
+                                Objects.requireNonNullElse(Address.orNull(label), "agent package"), hours, uses));
         return Response.ok(zip, "application/zip")
                 .header(
                         HttpHeaders.CONTENT_DISPOSITION,

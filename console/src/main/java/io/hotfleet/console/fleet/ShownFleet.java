@@ -88,6 +88,10 @@ public class ShownFleet {
         return own() != UNKNOWN && own().simulated();
     }
 
+    public boolean installsExternally() {
+        return own().definition().policy().installer() == Policy.Installer.EXTERNAL;
+    }
+
     public boolean inRealTime() {
         return !own().simulated() && own().definition().clock() == null;
     }

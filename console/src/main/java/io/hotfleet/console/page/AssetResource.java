@@ -22,6 +22,7 @@ class AssetResource {
     private static final String SHARED_WITH_REPORTS = "timeline.css";
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("console.css", "text/css"),
+            Map.entry("checklist.css", "text/css"),
             Map.entry("map.css", "text/css"),
             Map.entry("node.css", "text/css"),
             Map.entry("scenario.css", "text/css"),

@@ -11,6 +11,7 @@ import io.hotfleet.console.rehearsal.PracticeFleets;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.PatchNight;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
@@ -43,13 +44,16 @@ class ReadinessResource {
     private final Rollouts rollouts;
     private final AppliedFiles patch;
     private final PracticeFleets practice;
+    private final FirstUpdate firstUpdate;
 
     ReadinessResource(
             @RestClient Prerequisites prerequisites,
             @RestClient Inventory inventory,
             @RestClient Rollouts rollouts,
             @RestClient AppliedFiles patch,
-            PracticeFleets practice) {
+            PracticeFleets practice,
+            FirstUpdate firstUpdate) {
+        this.firstUpdate = firstUpdate;
         this.practice = practice;
         this.prerequisites = prerequisites;
         this.inventory = inventory;
@@ -58,10 +62,14 @@ class ReadinessResource {
     }
 
     /// @param unanswered the servers of the [HotpatchQuestion]
+    /// @param firstServer whether Hotfleet is to patch real servers, and has yet to patch one
+    /// @param othersHeld whether the hold for the first update is still in place
     /// @param withoutWitness the clusters with an even number of nodes and no witness
     public record Missing(
             List<ColumnQuestion> questions,
             int unanswered,
+            boolean firstServer,
+            boolean othersHeld,
             long agents,
             List<String> withoutWitness,
             boolean recipient,
@@ -70,6 +78,8 @@ class ReadinessResource {
         public boolean any() {
             return !questions.isEmpty()
                     || unanswered > 0
+                    || firstServer
+                    || othersHeld
                     || agents > 0
                     || !withoutWitness.isEmpty()
                     || recipient
@@ -92,11 +102,13 @@ class ReadinessResource {
     public TemplateInstance show(@PathParam("fleet") String fleet) {
         FleetView view = rollouts.fleet(fleet);
         FleetOverview counts = inventory.counts(fleet);
+        Policy policy = prerequisites.policy(fleet);
+        boolean patchesRealServers = !view.simulated() && policy.installer() != Policy.Installer.EXTERNAL;
         Missing missing = new Missing(
-                TableFindings.of(prerequisites.policy(fleet).tables())
-                        .forLiveFleet()
-                        .questions(),
+                TableFindings.of(policy.tables()).forLiveFleet().questions(),
                 HotpatchQuestion.of(inventory, fleet).servers().size(),
+                patchesRealServers && Boolean.FALSE.equals(counts.anyPatched()),
+                firstUpdate.exception(fleet).isPresent(),
                 counts.contact().never(),
                 prerequisites.clusters(fleet).items().stream()
                         .filter(cluster -> cluster.witness().equals("none")

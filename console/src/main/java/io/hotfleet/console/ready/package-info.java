@@ -1,4 +1,4 @@
-/// The last page of the set-up: next month's plan, and what a fleet still lacks.
+/// The last page of the set-up: next month's plan, what a fleet still lacks, and the checklist for its first server.
 @NullMarked
 package io.hotfleet.console.ready;
 

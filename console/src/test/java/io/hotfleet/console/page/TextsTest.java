@@ -69,6 +69,8 @@ class TextsTest {
             strings = {
                 "texts.properties",
                 "texts_de.properties",
+                "texts-first-server.properties",
+                "texts-first-server_de.properties",
                 "texts-setup.properties",
                 "texts-setup_de.properties",
                 "texts-chores.properties",

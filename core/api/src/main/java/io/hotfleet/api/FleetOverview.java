@@ -35,7 +35,10 @@ public record FleetOverview(
         SecurityCounts security,
 
         @Schema(description = "Whether the service imports Microsoft's releases on a schedule") @Nullable
-        Boolean importsScheduled) {
+        Boolean importsScheduled,
+
+        @Schema(description = "Whether a machine has installed an update on Hotfleet's command") @Nullable
+        Boolean anyPatched) {
     public FleetOverview {
         unknownOffers = unknownOffers == null ? List.of() : unknownOffers;
         agents = agents == null ? AgentCounts.of(Map.of()) : agents;

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Where users and agents reach the console and the APIs, if these share one address.
@@ -18,6 +19,8 @@ public class PublicAddress {
     public static final String PATCH = "/patch";
     public static final String SIMULATOR = "/simulator";
 
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)(.+\\.)?localhost\\.?|127(\\.\\d+){3}|\\[[0:]+1]");
+
     private final PublicAddressConfig config;
 
     PublicAddress(PublicAddressConfig config) {
@@ -27,6 +30,15 @@ public class PublicAddress {
     /// Without a trailing slash.
     public Optional<URI> console() {
         return at("");
+    }
+
+    /// Whether there is one, and other computers could use it. Its name is not resolved, because many systems resolve
+    /// their own name to a loopback address.
+    public boolean isReachable() {
+        return console()
+                .map(URI::getHost)
+                .filter(host -> !LOOPBACK.matcher(host).matches())
+                .isPresent();
     }
 
     public Optional<URI> licensing() {

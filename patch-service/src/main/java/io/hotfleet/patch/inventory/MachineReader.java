@@ -125,6 +125,10 @@ final class MachineReader {
         return concerns.unknownOffers();
     }
 
+    boolean anyPatched() {
+        return CommandedUpdates.exist(in);
+    }
+
     int failingMessageTargets() {
         return FailingTargets.count(in);
     }

@@ -107,7 +107,8 @@ final class OverviewCounter {
                 AgentCounts.of(agents),
                 reader.failingMessageTargets(),
                 security.result(),
-                importsScheduled);
+                importsScheduled,
+                reader.anyPatched());
     }
 
     private long of(Object value) {

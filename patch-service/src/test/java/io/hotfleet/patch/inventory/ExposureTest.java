@@ -70,6 +70,11 @@ class ExposureTest extends LiveTest {
     }
 
     @Test
+    void theOverviewSaysWhetherACommandHasPatchedAnyMachine() {
+        assertThat(Api.get(fleet.path("/overview")).get("anyPatched").asText()).isEqualTo("true");
+    }
+
+    @Test
     void aCveFindsTheMachinesWithoutEitherOfItsUpdates() {
         Api.put(
                         "fixed-cves",

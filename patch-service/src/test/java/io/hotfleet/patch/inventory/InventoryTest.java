@@ -91,6 +91,11 @@ class InventoryTest extends LiveTest {
     }
 
     @Test
+    void updatesThatWereAlreadyInstalledAreNotHotfleetsPatches() {
+        assertThat(get("/overview").get("anyPatched").asText()).isEqualTo("false");
+    }
+
+    @Test
     void everyCountEqualsTheTotalOfItsFilter() {
         fleet.says("app-1", 1);
         fleet.gone("cu");

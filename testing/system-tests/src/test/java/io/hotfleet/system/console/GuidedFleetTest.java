@@ -130,17 +130,10 @@ class GuidedFleetTest {
         press(page, "Save");
         assertThat(checklist(page)).containsExactly("agents", "recipient", "imports", "resume");
 
-        for (String node : List.of("n1", "n2")) {
-            assertThat(checklist(page)).contains("agents");
-            api.change("POST", "fleets/checklist/reports", """
-                    [{"machine": "%s", "seq": 1, "outcome": "ONLINE"}]""".formatted(node));
-        }
-        assertThat(checklist(page)).containsExactly("recipient", "imports", "resume");
-
         try (Workflow workflow = new Workflow()) {
             Path address = Files.writeString(folder.resolve("address.txt"), workflow.url());
             SharedStack.CLI.run("notify", "add", "checklist", "channel", "--teams=" + address);
-            assertThat(checklist(page)).containsExactly("imports", "resume");
+            assertThat(checklist(page)).containsExactly("agents", "imports", "resume");
             SharedStack.CLI.run("notify", "remove", "checklist", "channel");
         }
     }

@@ -76,7 +76,7 @@ public final class Visitor implements AutoCloseable {
     }
 
     /// A page of a new browser window, signed in.
-    Page signedIn(String role, Browser.NewContextOptions window) {
+    public Page signedIn(String role, Browser.NewContextOptions window) {
         Page page = signedOut(window);
         page.navigate(new SignInLink(new Home(SharedStack.CLI.home(), Cli.ROOT))
                 .make(shared, Role.valueOf(role.toUpperCase(Locale.ROOT))));
@@ -137,7 +137,7 @@ public final class Visitor implements AutoCloseable {
     }
 
     /// [#barriers] of an English page, and those of its German version on a phone, where its longer words matter.
-    List<String> barriersInBothLanguages(Page english, String name) {
+    public List<String> barriersInBothLanguages(Page english, String name) {
         List<String> found = barriers(english, name);
         try (Page german = beside(english, new Browser.NewContextOptions().setLocale("de-DE"))) {
             german.setViewportSize(PHONE, HEIGHT);
@@ -149,14 +149,14 @@ public final class Visitor implements AutoCloseable {
     }
 
     /// Follows the first link with these words, to the end of the page's loading.
-    static void follow(Page page, String link) {
+    public static void follow(Page page, String link) {
         page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(link))
                 .first()
                 .click();
         page.waitForLoadState();
     }
 
-    static void press(Page page, String button) {
+    public static void press(Page page, String button) {
         page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button))
                 .click();
         page.waitForLoadState();
