@@ -5,12 +5,14 @@ Stands in for the services, which do not run on Windows, on an HTTPS address of 
 .DESCRIPTION
 Writes a package's hotfleet.json into the folder, and each request into its subfolder 'requests'. The certificate comes
 from a new authority of the kind that 'hotfleet up' creates, with ECDSA and critical name constraints. The server verifies no token or proof, and ends when hotfleet.json is deleted.
+It lists the folder's command.json as the machine's command until a report answers it, and grants every slot.
 #>
 using namespace System.Security.Cryptography
 using namespace System.Security.Cryptography.X509Certificates
 param([Parameter(Mandatory)] [string] $Folder)
 
 $ErrorActionPreference = 'Stop'
+$NoContent = '204 No Content'
 
 function New-SigningRequest([string] $Subject, [ECDsa] $Key, [X509Extension[]] $Extensions) {
     $request = [CertificateRequest]::new($Subject, $Key, [HashAlgorithmName]::SHA256)
@@ -18,13 +20,26 @@ function New-SigningRequest([string] $Subject, [ECDsa] $Key, [X509Extension[]] $
     $request
 }
 
+function Get-OpenCommand {
+    if ([IO.File]::Exists("$Folder/command.json")) { ConvertFrom-Json ([IO.File]::ReadAllText("$Folder/command.json")) }
+}
+
+function Complete-Command([string] $Reports) {
+    $id = (Get-OpenCommand).id
+    if ($id -and (ConvertFrom-Json $Reports | Where-Object { $_.command -eq $id -and $_.outcome -ne 'PROGRESS' })) { [IO.File]::Delete("$Folder/command.json") }
+}
+
+# Returns a body, $NoContent, or nothing for an unknown route.
 function Get-Response([string] $Call) {
     switch -Regex ($Call) {
+        '^GET /patch/.*/changes\?' { @{ items = @(Get-OpenCommand) } }
+        '^PUT /patch/.*/slots/runner(?:\?step=(\w+))?$' { @{ holder = 'agent'; until = [DateTimeOffset]::UtcNow.AddHours(4); step = $Matches[1] } }
+        '^DELETE /patch/.*/slots/runner\?|^PUT /patch/.*/agent/guests$' { $NoContent }
         '^GET /(patch|licensing)/q/health/ready$' { @{ status = 'UP' } }
         '^POST /licensing/api/v1/connect$' { @{ fleet = 'loopback'; machine = 'runner' } }
         '^POST /licensing/api/v1/node-tokens$' { @{ accessToken = 'access-token'; expiresInSeconds = 3600 } }
         '^GET /patch/.*/checks$' { @{ checks = @{ name = 'port'; tcp = $port }, @{ name = 'page'; http = "https://shop.invalid:$port/patch/q/health/ready" } } }
-        '^(POST|PUT) .*/(heartbeats|reports|signals|agent|condition|offered-updates|node-facts)$' { @{ applied = 1 } }
+        '^(POST|PUT) .*/(heartbeats|reports|signals|agent|condition|offered-updates|node-facts)$' { @{ received = 1; applied = 1 } }
     }
 }
 
@@ -34,11 +49,16 @@ function Send-Response([IO.Stream] $Stream) {
     $body = [char[]]::new(0)
     while ($header = $reader.ReadLine()) { if ($header -match '^Content-Length: (\d+)') { $body = [char[]]::new([int] $Matches[1]) } }
     if ($body.Length) { $null = $reader.ReadBlock($body, 0, $body.Length) }
+    # Before the test can see the report, and write the next command.
+    if ($call -like 'POST */reports') { Complete-Command (-join $body) }
     [IO.File]::WriteAllText("$Folder/request.new", "$call $(-join $body)", [Text.Encoding]::Latin1)
     [IO.File]::Move("$Folder/request.new", "$Folder/requests/$(($script:count++))")
     $response = Get-Response $call
-    $json = ConvertTo-Json ($response ?? @{ detail = 'No such route.' }) -Depth 3
-    $lines = "HTTP/1.1 $($response ? '200 OK' : '404 Not Found')", 'Content-Type: application/json', "Content-Length: $($json.Length)", 'Connection: close', '', $json
+    $status, $json =
+        if (-not $response) { '404 Not Found', '{"detail": "No such route."}' }
+        elseif ($response -eq $NoContent) { $NoContent, '' }
+        else { '200 OK', (ConvertTo-Json $response -Depth 3) }
+    $lines = "HTTP/1.1 $status", 'Content-Type: application/json', "Content-Length: $($json.Length)", 'Connection: close', '', $json
     $Stream.Write([Text.Encoding]::ASCII.GetBytes($lines -join "`r`n"))
 }
 

@@ -8,27 +8,7 @@ uninstaller. It installs no update, and goes on after a failed check where it ca
 [CmdletBinding()]
 param([Parameter(Mandatory)] [string] $Agent, [string] $Pwsh = 'pwsh')
 
-$ErrorActionPreference = 'Stop'
-$installed = Join-Path $env:ProgramFiles 'Hotfleet'
-if (Test-Path -LiteralPath $installed) { throw 'An agent is installed here, and this test would remove it.' }
-$package = Join-Path ([IO.Path]::GetTempPath()) "Hotfleet package $([guid]::NewGuid())"
-$failures = [Collections.Generic.List[string]]::new()
-
-function Assert-That([bool] $Condition, [string] $Claim) {
-    if ($Condition) { return "Passed: $Claim" }
-    $failures.Add($Claim)
-    "Failed: $Claim"
-}
-
-function Wait-Until([scriptblock] $Condition, [string] $Claim) {
-    $watch = [Diagnostics.Stopwatch]::StartNew()
-    while (-not (& $Condition) -and $watch.Elapsed.TotalMinutes -lt 4) { Start-Sleep -Milliseconds 500 }
-    Assert-That ([bool] (& $Condition)) $Claim
-}
-
-function Get-Request([string] $Pattern) {
-    Get-ChildItem -LiteralPath "$package/requests" | Sort-Object Name | ForEach-Object { [IO.File]::ReadAllText($_.FullName) } | Where-Object { $_ -match $Pattern }
-}
+. "$PSScriptRoot/Checks.ps1"
 
 # A runner's image may wait for a restart, which says nothing about the agent.
 function Test-Self([string] $Folder, [bool] $InTask, [string] $Expected) {
@@ -37,10 +17,7 @@ function Test-Self([string] $Folder, [bool] $InTask, [string] $Expected) {
     Assert-That (-not ($lines -match '^FAIL  (?!Pending restart)') -and ($lines -match "^PASS  $Expected")) "the self-test passes, including $Expected"
 }
 
-Copy-Item -LiteralPath $Agent -Destination $package -Recurse
-$server = Start-Process $Pwsh "-NoProfile -File `"$PSScriptRoot/Start-LoopbackServer.ps1`" `"$package`"" -PassThru -NoNewWindow
-try {
-    Wait-Until { [IO.File]::Exists("$package/hotfleet.json") } 'the server listens'
+Invoke-WithPackage $Agent $Pwsh {
     Test-Self $package $false 'TLS'
 
     Assert-That ((& "$package/Install-HotfleetAgent.ps1" -ReportOnly).Result -eq 'Installed') 'the agent is installed'
@@ -91,10 +68,6 @@ try {
     Get-Content -LiteralPath "$installed/state/agent.log"
     & "$installed/Uninstall-HotfleetAgent.ps1" -Force
     Assert-That (-not (Test-Path -LiteralPath $installed) -and -not (Get-ScheduledTask -TaskName 'Hotfleet agent' -ErrorAction SilentlyContinue)) 'the uninstaller leaves nothing'
-} finally {
-    if ([IO.File]::Exists("$installed/state/agent.log")) { Get-Content -LiteralPath "$installed/state/agent.log" }
-    if (-not $server.HasExited) { $server.Kill() }
-    Remove-Item -LiteralPath $package -Recurse -Force
 }
-if ($failures.Count) { throw "Failed: $($failures -join '; ')" }
+Assert-NoFailure
 exit 0

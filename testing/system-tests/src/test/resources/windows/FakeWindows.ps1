@@ -357,7 +357,7 @@ function New-FakeUpdate([string] $Kb) {
         InstallationBehavior = @{ RebootBehavior = $known.RebootBehavior ?? 2; Impact = [int] $known.Impact }
         Kb = $Kb; KBArticleIDs = @(@($known.Kb ?? $Kb) -like 'KB*' -replace 'KB'); RebootRequired = $Kb -in $Fake.staged
         EulaAccepted = -not $Fake.eula; AcceptEula = { Invoke-Change accept { $Fake.eula = $false } }
-        ExtendedStaticProperty = { if ((Get-FakeBuild) -lt 26100) { throw 'No such method.' }; $Fake.offers[$this.Kb] -ne 'restart-untold' }
+        ExtendedStaticProperty = { if ((Get-FakeBuild) -lt 26100) { throw 'No such method.' }; $Fake.offers[$this.Kb] -notin 'restart-untold', 'no-restart' }
         EvaluateExtendedDynamicProperty = {
             if ($Fake.predictionError) { throw [Runtime.InteropServices.COMException]::new('Nicht unterstuetzt.', [int] $Fake.predictionError) }
             $Fake.offers[$this.Kb] -notin 'hotpatch', 'restart-denied'
