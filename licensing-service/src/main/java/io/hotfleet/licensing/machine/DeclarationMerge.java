@@ -127,14 +127,15 @@ final class DeclarationMerge {
             return stays;
         });
         // A connected machine sends its cluster's name only once, so a declaration must not erase it.
-        boolean isReported = machine.hardwareId() != null && machine.cluster() != null;
+        boolean isReported = machine.hasReportedCluster();
         String cluster = isReported || (item.cluster() == null && !mayLeave) ? machine.cluster() : item.cluster();
         if (!taken.isEmpty() || !Objects.equals(cluster, machine.cluster())) {
             written.add(new Machine(
                     machine.id(),
                     cluster,
                     machine.hardwareId(),
-                    machine.timeline().with(now, taken)));
+                    machine.timeline().with(now, taken),
+                    machine.hardwareId() != null && cluster != null && !isReported));
         }
         Status status = status(taken.isEmpty() ? live : live.with(taken));
         if (status != status(item.facts())) {

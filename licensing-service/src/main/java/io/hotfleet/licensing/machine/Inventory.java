@@ -131,7 +131,8 @@ public final class Inventory {
     /// begin the machine anew. A live machine goes on from now.
     private Machine revised(Machine before, Told item, Timeline begun) {
         String hardwareId = item.hardwareId() == null ? before.hardwareId() : item.hardwareId();
-        Machine after = new Machine(before.id(), item.cluster(), hardwareId, before.timeline());
+        boolean isUnconfirmed = before.clusterUnconfirmed() && Objects.equals(item.cluster(), before.cluster());
+        Machine after = new Machine(before.id(), item.cluster(), hardwareId, before.timeline(), isUnconfirmed);
         if (fleet instanceof Fleet.Live) {
             Facts now = before.timeline().at(start).facts();
             return after.with(before.timeline().with(start, now.changesTo(item.facts())));

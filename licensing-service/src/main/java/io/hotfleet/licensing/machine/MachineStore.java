@@ -25,7 +25,8 @@ import java.util.function.Predicate;
 @ApplicationScoped
 public class MachineStore {
     private static final String SNAPSHOT = "set transaction isolation level repeatable read, read only";
-    static final String COLUMNS = "select name, cluster, hardware_id, timeline from machine where fleet = $1";
+    static final String COLUMNS =
+            "select name, cluster, hardware_id, timeline, cluster_unconfirmed from machine where fleet = $1";
     private static final String BY_NAMES = COLUMNS + " and name = any($2) order by name";
     private static final String BY_HARDWARE = COLUMNS + " and hardware_id = any($2)";
     /// Both sides are written small by the database: it leaves letters such as Ü as they are.
@@ -58,10 +59,12 @@ public class MachineStore {
             from unnest($2::uuid[], $3::text[], $4::text[]) u(id, since, facts) order by u.id
             on conflict do nothing""";
     private static final String SAVE_MACHINES = """
-            insert into machine (fleet, name, cluster, hardware_id, timeline)
-            select $1, u.* from unnest($2::text[], $3::text[], $4::text[], $5::uuid[]) u(name) order by u.name
+            insert into machine (fleet, name, cluster, hardware_id, timeline, cluster_unconfirmed)
+            select $1, u.* from unnest($2::text[], $3::text[], $4::text[], $5::uuid[], $6::boolean[]) u(name)
+            order by u.name
             on conflict (fleet, name) do update
-            set cluster = excluded.cluster, hardware_id = excluded.hardware_id, timeline = excluded.timeline""";
+            set cluster = excluded.cluster, hardware_id = excluded.hardware_id, timeline = excluded.timeline,
+                cluster_unconfirmed = excluded.cluster_unconfirmed""";
 
     private final Pool pool;
 
@@ -189,7 +192,8 @@ public class MachineStore {
                         column(machines, machine -> machine.id().value()),
                         column(machines, Machine::cluster),
                         column(machines, Machine::hardwareId),
-                        machines.stream().map(stored::id).toArray(UUID[]::new)))
+                        machines.stream().map(stored::id).toArray(UUID[]::new),
+                        machines.stream().map(Machine::clusterUnconfirmed).toArray(Boolean[]::new)))
                 .replaceWithVoid();
     }
 
@@ -211,13 +215,15 @@ public class MachineStore {
         });
     }
 
-    private record MachineRow(String name, String cluster, String hardwareId, UUID timeline) {
+    private record MachineRow(
+            String name, String cluster, String hardwareId, UUID timeline, boolean clusterUnconfirmed) {
         static MachineRow of(Row row) {
-            return new MachineRow(row.getString(0), row.getString(1), row.getString(2), row.getUUID(3));
+            return new MachineRow(
+                    row.getString(0), row.getString(1), row.getString(2), row.getUUID(3), row.getBoolean(4));
         }
 
         Machine with(Map<UUID, Timeline> timelines) {
-            return new Machine(new MachineId(name), cluster, hardwareId, timelines.get(timeline));
+            return new Machine(new MachineId(name), cluster, hardwareId, timelines.get(timeline), clusterUnconfirmed);
         }
     }
 

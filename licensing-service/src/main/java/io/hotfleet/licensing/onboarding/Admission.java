@@ -106,7 +106,8 @@ record Admission(Machine machine, boolean isNew) {
     private static Machine told(Machine known, Connection connection, Instant now) {
         String cluster = connection.cluster() == null ? known.cluster() : connection.cluster();
         Timeline timeline = known.timeline().with(now, connection.facts());
-        return new Machine(known.id(), cluster, connection.hardware().stored(), timeline);
+        boolean isUnconfirmed = cluster != null && connection.cluster() == null && !known.hasReportedCluster();
+        return new Machine(known.id(), cluster, connection.hardware().stored(), timeline, isUnconfirmed);
     }
 
     /// Two names with one hardware id: nobody but a person knows whether they are one machine.

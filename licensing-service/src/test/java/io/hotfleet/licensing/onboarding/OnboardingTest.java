@@ -299,6 +299,36 @@ class OnboardingTest {
         given().delete(FLEETS + "onboarding-rehearsal").then().statusCode(204);
     }
 
+    @Test
+    void pruningAClusterKeepsItsNameOnlyForTheMachinesThatHaveReportedIt() {
+        String secret = token("{}").getString("secret");
+        connect(secret, "hw-1", "early").statusCode(201);
+        declare("[{'cluster': 'sql', 'nodes': ['early', 'late', 'node']}]");
+        connect(secret, "hw-2", "late").statusCode(201);
+        json(connecting("hw-3", "node").replace("null", "\"sql\""))
+                .header("Authorization", "Bearer " + secret)
+                .post("/api/v1/connect")
+                .then()
+                .statusCode(201);
+        // An agent cannot read the name while the Cluster service is stopped.
+        connect(secret, "hw-3", "node").statusCode(200);
+
+        declare("[]");
+
+        assertThat(Rest.get(FLEET + "/machines").getList("items.findAll { it.cluster }.machine"))
+                .containsExactly("node");
+    }
+
+    private static void declare(String clusters) {
+        String machines = "[{'names': ['early', 'late', 'node'], 'facts': {'product': 'windows-server-2025'}}]";
+        json("{'members': {'machines': %s, 'clusters': %s}}"
+                        .formatted(machines, clusters)
+                        .replace('\'', '"'))
+                .put(FLEET + "/declaration?prune=true")
+                .then()
+                .statusCode(200);
+    }
+
     private static JsonPath token(String wanted) {
         return json(wanted).post(TOKENS).then().statusCode(201).extract().jsonPath();
     }
