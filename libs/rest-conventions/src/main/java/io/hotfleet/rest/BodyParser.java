@@ -10,13 +10,16 @@ import java.io.IOException;
 final class BodyParser extends JsonParserDelegate {
     private static final int FIELD_OF_BODY = 2;
 
+    private final int itemsMax;
+
     private int depth;
     /// Of the batch that is being read; 0 outside of one.
     private int batchDepth;
     private int items;
 
-    BodyParser(JsonParser parser) {
+    BodyParser(JsonParser parser, int itemsMax) {
         super(parser);
+        this.itemsMax = itemsMax;
     }
 
     @Override
@@ -33,8 +36,8 @@ final class BodyParser extends JsonParserDelegate {
             depth--;
             return token;
         }
-        if (batchDepth > 0 && depth == batchDepth && ++items > Batch.ITEMS_MAX) {
-            throw ProblemException.tooMany(Batch.ITEMS_MAX);
+        if (batchDepth > 0 && depth == batchDepth && ++items > itemsMax) {
+            throw ProblemException.tooMany(itemsMax);
         }
         if (token.isStructStart()) {
             depth++;

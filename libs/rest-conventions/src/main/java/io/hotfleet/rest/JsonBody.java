@@ -12,4 +12,7 @@ import java.lang.annotation.Target;
 public @interface JsonBody {
     /// The field by which items of a batch are told apart: no two may have the same value. Empty: no matter.
     String key() default "";
+
+    /// The most items that an array among its fields may have. It does not apply to a batch of such records.
+    int itemsMax() default Batch.ITEMS_MAX;
 }

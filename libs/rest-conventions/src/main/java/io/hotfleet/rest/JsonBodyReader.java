@@ -97,7 +97,9 @@ public class JsonBodyReader implements ServerMessageBodyReader<Object> {
             peeked.unread(first);
             body = peeked;
         }
-        try (JsonParser parser = StrictJson.parser(body)) {
+        int itemsMax =
+                marked(generic) && !isBatch ? type.getAnnotation(JsonBody.class).itemsMax() : Batch.ITEMS_MAX;
+        try (JsonParser parser = StrictJson.parser(body, itemsMax)) {
             if (marked(generic)) {
                 Faults faults = new Faults();
                 Object read = isBatch ? batch(type, new Items(parser, isLines), faults) : single(type, parser, faults);

@@ -100,7 +100,7 @@ public final class StrictJson {
     }
 
     private static <T> T parsed(InputStream body, Reading<T> reading) {
-        try (JsonParser parser = parser(body)) {
+        try (JsonParser parser = parser(body, Batch.ITEMS_MAX)) {
             return reading.from(parser);
         } catch (JsonProcessingException e) {
             throw JsonFaults.of(e);
@@ -125,7 +125,7 @@ public final class StrictJson {
         return value;
     }
 
-    static JsonParser parser(InputStream body) throws IOException {
-        return new BodyParser(MAPPER.createParser(new LimitedStream(body, BYTES_MAX)));
+    static JsonParser parser(InputStream body, int itemsMax) throws IOException {
+        return new BodyParser(MAPPER.createParser(new LimitedStream(body, BYTES_MAX)), itemsMax);
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The virtual machines that a host lists.
-@JsonBody
+@JsonBody(itemsMax = ReportedVm.PER_HOST_MAX)
 record GuestsBody(
         @NotNull @Size(max = ReportedVm.PER_HOST_MAX) List<@NotNull @Valid ListedVm> vms) {
     private static final int NAME_CHARACTERS_MAX = 255;
