@@ -77,6 +77,9 @@ public enum ChangeText implements MessageCode {
     LOSES_PEERS(
             "These machines are no longer kept apart from the other nodes of their cluster: {0}",
             "Diese Server werden nicht mehr von den anderen Knoten ihres Clusters ferngehalten: {0}"),
+    LOSES_CLUSTER(
+            "The quorum of these machines is no longer checked. They restart one at a time while their agents report the cluster: {0}",
+            "Das Quorum dieser Server wird nicht mehr geprüft. Sie starten einzeln neu, solange ihre Agenten den Cluster melden: {0}"),
     RETIREMENT_OF("Retirement ({0})", "Ausmusterung ({0})"),
     RETIRED_RETURN(
             "These machines were retired, and come back: {0}",

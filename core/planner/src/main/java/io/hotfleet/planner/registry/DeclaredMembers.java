@@ -233,18 +233,25 @@ final class DeclaredMembers {
         }
     }
 
-    /// The node's facts go on naming the cluster that it leaves, which must not turn into a claim. If the cluster is
-    /// only renamed, that name stays true.
+    /// The node's facts go on naming the cluster that it leaves. If that cluster stays without it, the name is
+    /// outdated and must not turn into a claim. If the cluster is only renamed, the name stays true. If the whole
+    /// cluster goes, the files may just be old, so a name that the node itself has reported is a claim at once.
     private RegisteredMachine evicted(RegisteredMachine node, RegisteredCluster former, MachineSpec spec) {
         RegisteredMachine alone = node.movedTo(node.unit(), former.windowText());
         boolean namesAnother =
                 topology.claims().getOrDefault(node.number(), MachineClaim.NONE).cluster() != null;
-        boolean isRenamed = spec.cluster() != null && !statedClusters.contains(former.name());
+        boolean clusterStays = statedClusters.contains(former.name());
+        boolean isRenamed = spec.cluster() != null && !clusterStays;
         if (namesAnother || isRenamed) {
             return alone;
         }
-        String reported = Objects.requireNonNullElse(node.claim().cluster(), former.name());
-        return alone.with(new MachineClaim(reported, node.claim().product(), true));
+        MachineClaim stored = node.claim();
+        // A name that agrees with the declared one is not stored, but only a machine that has connected has an id.
+        boolean hasReported = stored.cluster() != null || node.hardware().id() != null;
+        return alone.with(new MachineClaim(
+                Objects.requireNonNullElse(stored.cluster(), former.name()),
+                stored.product(),
+                clusterStays || !hasReported || stored.dismissed()));
     }
 
     /// A table that does not name the cluster may have no column for it.

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,16 +54,8 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                 roster.machines.keySet().stream()
                         .filter(name -> !next.machines.containsKey(name))
                         .toList());
-        add.accept(
-                ChangeText.LOSES_PEERS,
-                Stream.concat(
-                                before.topology().clusteredMachines().boxed(),
-                                before.topology().claims().keySet().stream())
-                        .distinct()
-                        .filter(this::losesPeers)
-                        .map(machine -> before.topology().machine(machine).name())
-                        .sorted()
-                        .toList());
+        add.accept(ChangeText.LOSES_PEERS, nodesAndClaimants(machine -> losesPeers(machine) && !staysApart(machine)));
+        add.accept(ChangeText.LOSES_CLUSTER, nodesAndClaimants(this::staysApart));
         add.accept(
                 ChangeText.LOSES_QUORUM_SETTING,
                 roster.clusters.values().stream()
@@ -110,6 +103,28 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    private List<String> nodesAndClaimants(Predicate<Integer> test) {
+        Topology topology = before.topology();
+        return Stream.concat(topology.clusteredMachines().boxed(), topology.claims().keySet().stream())
+                .distinct()
+                .filter(test)
+                .map(machine -> topology.machine(machine).name())
+                .sorted()
+                .toList();
+    }
+
+    /// Whether it is a node that goes on taking turns with all of its former peers, because they claim one cluster.
+    private boolean staysApart(int machine) {
+        Topology now = after.topology();
+        return before.topology().isClustered(machine)
+                && now.claims().containsKey(machine)
+                && !now.isClustered(machine)
+                && before.topology().unitOf(machine).members().stream()
+                        .map(Member::number)
+                        .filter(peer -> peer != machine && now.unitNumberOf(peer) != 0)
+                        .allMatch(peer -> now.dependencies().link(machine, peer).isPresent());
     }
 
     private boolean losesPeers(int machine) {

@@ -3,17 +3,23 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.fleet.DeclaredPolicy;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.registry.FleetDeclaration;
 import io.hotfleet.planner.registry.FleetDifference;
+import io.hotfleet.planner.registry.FleetSettings;
+import io.hotfleet.planner.registry.LostProtections;
 import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.MachineSpec;
+import io.hotfleet.planner.topology.StatedCluster;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -85,26 +91,62 @@ class ClaimedClustersTest extends FleetStory {
     }
 
     @Test
-    void evictedNodesNoLongerClaimTheirCluster() {
+    void nodeThatIsPrunedFromItsClusterNoLongerClaimsIt() {
         createCluster();
-        List<FleetDeclaration.Machine> alone = Stream.of("hv-1", "hv-2")
-                .map(name -> new FleetDeclaration.Machine(
-                        new MachineSpec(name, new Standing.Told(PRODUCT, OLD, null, true), List.of(), null, null, null),
-                        false,
-                        () -> name))
-                .toList();
-        FleetDifference difference = FleetDifference.of(
-                fleet,
-                new FleetDeclaration(
-                        DeclaredPolicy.NONE, null, Map.of(), alone, List.of(), Map.of(), false, true, false, Set.of()),
-                String::valueOf);
-        difference.apply(fleet);
-        difference.prune(batch -> batch.apply(fleet));
-        names("hv", 2).forEach(this::claim);
-        switchOff("hv-2");
+        new MachineConversions(fleet).record(List.of("added-1"), null, null);
+
+        prune(Map.of("hv", names("hv", 2)), "added-1");
+        claim("added-1");
 
         assertThat(fleet.model().topology().claims()).isEmpty();
-        assertThat(work()).containsExactly("hv-1 " + BASELINE + " restart");
+    }
+
+    @Test
+    void nodesOfAPrunedClusterAreClaimantsAtOnceIfTheirAgentsNameIt() {
+        inJanuary();
+        create();
+        servers("n", 3);
+        names("n", 3).forEach(this::connect);
+        new MachineConversions(fleet).record(names("n", 3), "none", null);
+        names("n", 3).forEach(this::connect);
+
+        List<Message> lost = prune(Map.of(), "n-1", "n-2", "n-3");
+
+        assertThat(lost).singleElement().asString().contains("quorum", "one at a time", "n-1");
+        for (int reports = 0; reports < 2; reports++) {
+            assertThat(fleet.model().topology().claims()).hasSize(3);
+            settle();
+            assertThat(open()).containsExactly("n-1 " + BASELINE + " restart");
+            names("n", 3).forEach(this::connect);
+        }
+    }
+
+    @Test
+    void nodesOfAPrunedClusterThatOnlyTheFilesHaveNamedAreNoClaimants() {
+        inJanuary();
+        create();
+        cluster("n", 2);
+        // licensing-service repeats the declared name for a machine that has never connected.
+        names("n", 2).forEach(name -> fleet.reportFacts(number(name), new Membership.Reported(List.of(), "n", null)));
+
+        List<Message> lost = prune(Map.of(), "n-1", "n-2");
+
+        assertThat(fleet.model().topology().claims()).isEmpty();
+        assertThat(lost).singleElement().asString().contains("no longer kept apart");
+    }
+
+    @Test
+    void dismissedClaimsStaySoAfterAPrune() {
+        inJanuary();
+        create();
+        servers("n", 2);
+        names("n", 2).forEach(this::connect);
+        new MachineConversions(fleet).dismiss(names("n", 2));
+
+        prune(Map.of(), "n-1", "n-2");
+        names("n", 2).forEach(this::connect);
+
+        assertThat(fleet.model().topology().claims()).isEmpty();
     }
 
     @Test
@@ -140,5 +182,49 @@ class ClaimedClustersTest extends FleetStory {
 
     private void claim(String machine) {
         fleet.reportFacts(number(machine), new Membership.Reported(List.of(), "HVCLU01", null));
+    }
+
+    private void connect(String machine) {
+        fleet.reportFacts(number(machine), new Membership.Reported(List.of(), "HVCLU01", null, "id-" + machine));
+    }
+
+    /// Applies a file with these clusters and stand-alone machines, with `--prune`. Returns the protections that it
+    // loses.
+    private List<Message> prune(Map<String, List<String>> nodesByCluster, String... standAlone) {
+        Map<StatedCluster, String> clusters = new HashMap<>();
+        List<FleetDeclaration.Machine> machines = new ArrayList<>();
+        nodesByCluster.forEach((cluster, nodes) -> {
+            clusters.put(
+                    StatedCluster.of(
+                            new ClusterSpec(cluster, true, null, null, nodes, List.of(), null, Quorum.Mode.DEFAULT)),
+                    cluster);
+            nodes.forEach(node -> machines.add(declared(node, cluster)));
+        });
+        Stream.of(standAlone).forEach(name -> machines.add(declared(name, null)));
+        FleetDifference difference = FleetDifference.of(
+                fleet,
+                new FleetDeclaration(
+                        DeclaredPolicy.NONE,
+                        null,
+                        clusters,
+                        machines,
+                        List.of(),
+                        Map.of(),
+                        false,
+                        true,
+                        false,
+                        Set.of()),
+                String::valueOf);
+        FleetSettings before = FleetSettings.of(fleet);
+        difference.apply(fleet);
+        difference.prune(batch -> batch.apply(fleet));
+        return new LostProtections(before, FleetSettings.of(fleet), List.of()).all();
+    }
+
+    private static FleetDeclaration.Machine declared(String name, String cluster) {
+        return new FleetDeclaration.Machine(
+                new MachineSpec(name, new Standing.Told(PRODUCT, OLD, null, true), List.of(), cluster, null, null),
+                false,
+                () -> name);
     }
 }
