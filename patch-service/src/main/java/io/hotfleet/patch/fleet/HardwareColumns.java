@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The columns `hardware_id` and `vms` of the table `machine`.
+/// The columns `hardware_id` and `vms` of the table `machine`. An emptied host has an empty list, and a machine that is
+/// no host has none.
 @NullMarked
 final class HardwareColumns {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -21,7 +22,8 @@ final class HardwareColumns {
     private HardwareColumns() {}
 
     static ReportedHardware read(Row machine) {
-        return new ReportedHardware(machine.getString("hardware_id"), vms(machine.getString("vms")));
+        String column = machine.getString("vms");
+        return new ReportedHardware(machine.getString("hardware_id"), vms(column), column != null);
     }
 
     static List<ReportedVm> vms(@Nullable String column) {
@@ -31,8 +33,8 @@ final class HardwareColumns {
     }
 
     static @Nullable String vms(ReportedHardware hardware) {
-        return hardware.vms().isEmpty()
-                ? null
-                : JSON.valueToTree(new StoredVms(hardware.vms())).toString();
+        return hardware.isHost()
+                ? JSON.valueToTree(new StoredVms(hardware.vms())).toString()
+                : null;
     }
 }

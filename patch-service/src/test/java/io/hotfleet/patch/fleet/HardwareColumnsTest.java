@@ -20,14 +20,14 @@ class HardwareColumnsTest {
                 .containsExactly(new ReportedVm("dc-1", null, "A1", true, false, false)
                         .listedAt(5)
                         .asDismissed());
-        assertThat(HardwareColumns.vms(new ReportedHardware(null, vms))).isEqualTo(DISMISSED_BY_0_7);
+        assertThat(HardwareColumns.vms(ReportedHardware.UNKNOWN.listing(vms))).isEqualTo(DISMISSED_BY_0_7);
     }
 
     @Test
     void whatIsRememberedFromEarlierListsIsStored() {
         List<ReportedVm> vms = List.of(new ReportedVm("a", "b", "c", false, false, true, false, true, 3, 2, 4));
 
-        assertThat(HardwareColumns.vms(HardwareColumns.vms(new ReportedHardware(null, vms))))
+        assertThat(HardwareColumns.vms(HardwareColumns.vms(ReportedHardware.UNKNOWN.listing(vms))))
                 .isEqualTo(vms);
     }
 }

@@ -18,6 +18,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The roles, installers and offers that agents report reach the engine and the list of problems.
@@ -89,6 +92,45 @@ class ReportedFactsTest extends LiveTest {
 
         assertThat(Api.get(fleet.path("/machines/dc-1/placement")).findValuesAsText("name"))
                 .containsExactly("hv-1");
+    }
+
+    @Test
+    void aHostMayListAsManyVirtualMachinesAsTheDescriptionAllows() {
+        start("{" + AUTO + "}", "hv-1");
+        String path = fleet.path("/machines/hv-1/agent/guests");
+
+        Api.put(path, listOf(IntStream.range(0, 2_048).mapToObj(n -> "vm-" + n)))
+                .ok();
+        assertThat(Api.put(path, listOf(IntStream.range(0, 2_049).mapToObj(n -> "vm-" + n)))
+                        .status())
+                .isEqualTo(413);
+
+        assertThat(Api.get(fleet.path("/machines/hv-1/placement"))
+                        .get("otherVms")
+                        .asInt())
+                .isEqualTo(2_048);
+    }
+
+    @Test
+    void anEmptiedHostStillCountsAsAHost() {
+        start("{" + AUTO + "}", "dc-1", "dc-2", "hv-1", "hv-2");
+        haveRole("domain-controller", List.of("dc-1", "dc-2"));
+        Api.put(fleet.path("/machines/hv-2/agent/guests"), listOf(Stream.of("dc-2")))
+                .ok();
+
+        Api.put(fleet.path("/machines/hv-2/agent/guests"), listOf(Stream.empty()))
+                .ok();
+        Api.put(fleet.path("/machines/hv-1/agent/guests"), listOf(Stream.of("dc-1", "dc-2")))
+                .ok();
+        settle(Duration.ofMinutes(1));
+
+        assertThat(Api.get(fleet.path("/problems")).findValuesAsText("kind")).contains("HOST_HELD");
+    }
+
+    private static String listOf(Stream<String> runningVms) {
+        return runningVms
+                .map("{\"name\": \"%s\", \"running\": true, \"clustered\": false}"::formatted)
+                .collect(Collectors.joining(",", "{\"vms\": [", "]}"));
     }
 
     @Test

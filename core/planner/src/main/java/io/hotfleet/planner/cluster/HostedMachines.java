@@ -65,7 +65,7 @@ public final class HostedMachines {
 
     private HostedMachines() {}
 
-    /// @param hypervisors the machines with that role, whether or not any guest of theirs is known
+    /// @param hypervisors the machines that have that role or have listed virtual machines, even if no guest is known
     public static HostedMachines of(ServiceMap map, Policy policy, List<Place> hypervisors) {
         if (map.placements().guests().isEmpty() || !policy.coordinated()) {
             return NONE;

@@ -20,6 +20,7 @@ import io.hotfleet.planner.topology.Registration;
 import io.hotfleet.planner.topology.ReportedHardware;
 import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.planner.topology.StatedCluster;
+import io.hotfleet.windows.MachineRole;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -150,8 +151,10 @@ public final class Membership {
                 .with(machine.claim()
                         .replacedBy(isListed ? null : facts.cluster(), isOtherProduct ? facts.product() : null));
         if (facts.hardwareId() != null) {
-            now = now.with(
-                    new ReportedHardware(facts.hardwareId(), machine.hardware().vms()));
+            now = now.with(now.hardware().withId(facts.hardwareId()));
+        }
+        if (machine.reportsRole(MachineRole.HYPER_V) && !now.reportsRole(MachineRole.HYPER_V)) {
+            now = now.with(now.hardware().withoutHypervisor());
         }
         if (!now.equals(machine)) {
             change(now);

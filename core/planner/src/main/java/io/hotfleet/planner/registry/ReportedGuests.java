@@ -14,7 +14,6 @@ import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.topology.RegisteredMachine;
-import io.hotfleet.planner.topology.ReportedHardware;
 import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.planner.topology.TopologyBuilder;
 import io.hotfleet.planner.unit.Unit;
@@ -281,7 +280,7 @@ public record ReportedGuests(FleetTransaction in) {
     }
 
     private static RegisteredMachine with(RegisteredMachine host, List<ReportedVm> vms) {
-        return host.with(new ReportedHardware(host.hardware().id(), List.copyOf(vms)));
+        return host.with(host.hardware().listing(vms));
     }
 
     private void save(Collection<RegisteredMachine> hosts) {

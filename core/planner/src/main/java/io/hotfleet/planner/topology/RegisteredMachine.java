@@ -29,6 +29,11 @@ public record RegisteredMachine(
         return roles.isEmpty() ? List.of() : List.of(roles.split(","));
     }
 
+    /// Whether only its facts have the role.
+    public boolean reportsRole(String role) {
+        return List.of(reportedRoles.split(",")).contains(role);
+    }
+
     public RegisteredMachine with(String roles, @Nullable String window, @Nullable String source) {
         return new RegisteredMachine(
                 number, unit, name, product, roles, reportedRoles, window, source, unknownSince, claim, hardware);

@@ -203,7 +203,9 @@ public final class TopologyBuilder {
         DependencyResolver dependencies = new DependencyResolver(index, clusters, claims.claimants(index), policy);
         List<Dependencies.Place> controllers = withRole(MachineRole.DOMAIN_CONTROLLER, index);
         ServiceMap services = dependencies.services(groups, controllers, vms);
-        HostedMachines hosts = HostedMachines.of(services, policy, withRole(MachineRole.HYPER_V, index));
+        List<Dependencies.Place> hypervisors = new ArrayList<>(withRole(MachineRole.HYPER_V, index));
+        vms.hosts().map(index::place).forEach(hypervisors::add);
+        HostedMachines hosts = HostedMachines.of(services, policy, hypervisors);
         Machines machines = new Machines(
                 names,
                 unitOf,

@@ -30,12 +30,16 @@ final class VmMatcher {
 
     private final Map<Integer, String> idOfMachine = new HashMap<>();
     private final Map<Integer, List<ReportedVm>> vmsOfHost = new TreeMap<>();
+    private final Set<Integer> hosts = new HashSet<>();
 
     record Match(Place guest, Place host, ReportedVm vm) {}
 
     void add(int machine, ReportedHardware hardware) {
         if (hardware.id() != null) {
             idOfMachine.put(machine, hardware.id());
+        }
+        if (hardware.isHost()) {
+            hosts.add(machine);
         }
         if (!hardware.vms().isEmpty()) {
             vmsOfHost.put(machine, hardware.vms());
@@ -44,6 +48,11 @@ final class VmMatcher {
 
     boolean isEmpty() {
         return vmsOfHost.isEmpty();
+    }
+
+    /// See [ReportedHardware#isHost].
+    Stream<Integer> hosts() {
+        return hosts.stream();
     }
 
     Map<Integer, List<ReportedVm>> vmsOfHost() {
