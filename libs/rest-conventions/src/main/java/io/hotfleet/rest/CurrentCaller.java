@@ -49,6 +49,21 @@ public class CurrentCaller {
         return call == null ? () -> false : call.response()::closed;
     }
 
+    /// Runs the action, which must not block, if the caller's connection ends before the response or has ended.
+    public void whenLeft(Runnable action) {
+        RoutingContext call = request.getCurrent();
+        if (call != null) {
+            call.addEndHandler(end -> {
+                if (end.failed()) {
+                    action.run();
+                }
+            });
+            if (call.response().closed()) {
+                action.run();
+            }
+        }
+    }
+
     /// Where no token is asked for, somebody without a name from whom nothing is hidden.
     public Caller get() {
         return authenticated().orElse(ANONYMOUS);

@@ -95,8 +95,18 @@ class ForecastResource {
             responseCode = "200",
             description = "The report",
             content = @Content(schema = @Schema(implementation = Report.class)))
-    public Response year(@BeanParam ForecastForm form) throws InterruptedException {
+    public Response year(@BeanParam ForecastForm form) {
         List<Source> files = Uploads.sources(form.files, form.columns);
+        caller.whenLeft(Thread.currentThread()::interrupt);
+        try {
+            return Response.ok(JsonReport.render(rehearseYear(files))).build();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ProblemException(ProblemType.OVERLOADED, "The forecast was interrupted. Retry later.");
+        }
+    }
+
+    private Report rehearseYear(List<Source> files) throws InterruptedException {
         VendorData data = vendor.current();
         RehearsalParameters terms =
                 RehearsalParameters.parse(ComingYear.from(clock.instant()).toString(), "", "", "", "", "");
@@ -109,8 +119,7 @@ class ForecastResource {
                 requireAtMost(YEAR_MACHINES_MAX, fleet, "Start a rehearsal instead.");
                 return RehearsalPlanner.prepare(fleet, terms, data, List.of());
             });
-            return Response.ok(JsonReport.render(new LocalRehearsal(plan).run()))
-                    .build();
+            return new LocalRehearsal(plan).run();
         } finally {
             turn.release();
         }
