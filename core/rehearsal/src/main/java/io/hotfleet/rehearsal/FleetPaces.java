@@ -44,7 +44,7 @@ public final class FleetPaces {
         return option(pace, () -> false);
     }
 
-    /// @param outOfTime ends the plan early, which makes the option's figures incomplete
+    /// @param outOfTime ends the plan early, which leaves the option without figures
     public PaceOption option(Pace pace, BooleanSupplier outOfTime) {
         return comparison.option(
                 pace, MonthPlan.fleet(prepared), (fleet, scope) -> RunAhead.planNew(fleet, scope, Set.of(), outOfTime));

@@ -222,6 +222,14 @@ class PaceTest {
         return RunAhead.planNew(fleet, new PlanScope.Through(JANUARY.plusMonths(11)));
     }
 
+    @Test
+    void paceWhosePlanIsOutOfTimeHasNoFigures() {
+        PaceOption option = paces(WEEKLY).option(Pace.CAREFUL, () -> true);
+
+        assertThat(option.days()).isEmpty();
+        assertThat(option.summary().getFirst().text()).contains("unknown", "took too long");
+    }
+
     private static FleetPaces paces(String file) {
         return new FleetPaces(fleet(file), JANUARY, VENDOR);
     }

@@ -2,7 +2,6 @@ package io.hotfleet.patch.plan;
 
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.apply.PaceOption;
-import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.Minutes;
@@ -101,8 +100,7 @@ public final class LivePlans implements DeclarationPlanner {
 
     /// For a caller that can do without: empty if the plan exceeds a limit, ends early or fails.
     public Optional<UpdatePlan> complete(FleetId fleet, PlanScope scope) {
-        return attempt(fleet, () -> plan(fleet, scope)).filter(plan -> plan.diagnostics().stream()
-                .noneMatch(warning -> warning.code() == DiagnosticCode.PLAN_INCOMPLETE));
+        return attempt(fleet, () -> plan(fleet, scope)).filter(plan -> !plan.endedEarly());
     }
 
     @Override

@@ -442,7 +442,7 @@ public enum DiagnosticCode {
             "A plan was omitted, because it took too long (hotfleet.plan.time-max) or other plans were being computed. The rings may not suit the windows, so read the fleet's plan before you resume it."),
     PLAN_UNAVAILABLE(
             WARNING,
-            "The next updates have only their earliest possible times, without rings, order or holds. The plan is busy or has failed, or the fleet has more than {limit} machines (hotfleet.plan.machines-max)."),
+            "The next updates have only their earliest possible times, without rings, order or holds. The plan is busy, has failed or took too long (hotfleet.plan.time-max), or the fleet has more than {limit} machines (hotfleet.plan.machines-max)."),
     NO_DATA(WARNING, "{product} {month}: the catalogue has no regular release."),
     NO_HOTPATCH(
             WARNING,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.message.Message;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -249,5 +250,10 @@ public record UpdatePlan(
 
     public String ringLabel(Entry entry) {
         return String.valueOf(TableFindings.label(patchGroups.get(entry.name()), entry.ring()));
+    }
+
+    /// Whether its computation was stopped, so that later updates are missing.
+    public boolean endedEarly() {
+        return diagnostics.stream().anyMatch(warning -> warning.code() == DiagnosticCode.PLAN_INCOMPLETE);
     }
 }

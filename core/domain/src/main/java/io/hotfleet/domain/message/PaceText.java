@@ -5,6 +5,9 @@ public enum PaceText implements MessageCode {
     PACE_ALL_PROTECTED(
             "Half of the servers that need the update are protected {0} {0|day|days} after its release, and all after {1} {1|day|days}.",
             "Die Hälfte der Server, die das Update brauchen, ist {0} {0|Tag|Tage} nach der Veröffentlichung geschützt, alle nach {1} {1|Tag|Tagen}."),
+    PACE_NOT_PLANNED(
+            "The time until all servers are protected is unknown, because the plan took too long to compute.",
+            "Die Zeit, bis alle Server geschützt sind, ist unbekannt, weil die Berechnung des Plans zu lange dauerte."),
     PACE_ENTITLEMENTS_MISSING(
             "These figures are provisional, because the hotpatch entitlements of some servers have not arrived.",
             "Diese Zahlen sind vorläufig, weil die Hotpatch-Berechtigungen einiger Server noch fehlen."),

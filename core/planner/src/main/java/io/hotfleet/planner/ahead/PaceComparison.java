@@ -55,7 +55,8 @@ public record PaceComparison(Policy policy, Topology topology, YearMonth month) 
         Policy paced = policy(pace);
         copy.setPolicy(paced);
         List<Message> windows = windows(paced, copy.context().topology());
-        List<ProtectionDays> planned = planner.apply(copy, scope()).days();
+        UpdatePlan plan = planner.apply(copy, scope());
+        List<ProtectionDays> planned = plan.endedEarly() ? List.of() : plan.days();
         List<ProtectionDays> days = Stream.of(true, false)
                 .flatMap(hotpatches -> planned.stream()
                         .filter(one -> one.hotpatches() == hotpatches)
@@ -64,6 +65,9 @@ public record PaceComparison(Policy policy, Topology topology, YearMonth month) 
         boolean givesUp = pace == Pace.PROMPT && !paced.equals(policy(Pace.CAREFUL));
         List<Message> summary =
                 new ArrayList<>(days.stream().map(PaceComparison::words).toList());
+        if (plan.endedEarly()) {
+            summary.add(PaceText.PACE_NOT_PLANNED.of());
+        }
         summary.addAll(windows);
         if (givesUp) {
             summary.add(PaceText.PACE_GIVES_UP.of());

@@ -122,15 +122,16 @@ class DeclarationService implements FleetDifference.Spelling {
     /// Without a plan it has the earliest possible times, so that no plan can keep a change from being applied.
     DeclarationResult preview(
             FleetId id, DeclarationBody body, boolean prune, String caller, BooleanSupplier abandoned) {
-        Function<Boolean, DeclarationResult> preview =
-                withPlan -> withNext(Refusals.translating(() -> read(id, body, prune, caller, withPlan)), abandoned);
-        DeclarationResult result = plans.ifFree(id, () -> preview.apply(true)).orElseGet(() -> preview.apply(false));
+        Function<Boolean, Unplanned> read =
+                withPlan -> Refusals.translating(() -> read(id, body, prune, caller, withPlan));
+        DeclarationResult result = plans.ifFree(id, () -> withNext(read.apply(true), abandoned))
+                .flatMap(Function.identity())
+                .orElseGet(() -> read.apply(false).result());
         if (result.created() || !result.changed()) {
             return result;
         }
-        boolean plannable = result.ringWarnings().stream()
-                .map(Diagnostic::code)
-                .noneMatch(code -> code == DiagnosticCode.PLAN_UNAVAILABLE || code == DiagnosticCode.PLAN_INCOMPLETE);
+        boolean plannable =
+                result.ringWarnings().stream().map(Diagnostic::code).noneMatch(DiagnosticCode.PLAN_UNAVAILABLE::equals);
         Optional<ChangePreview> effect = plannable
                 ? plans.planned(id, new FleetChange.Edit(copy -> applyTo(copy, body.declaration(prune))), abandoned)
                 : Optional.empty();
@@ -196,20 +197,24 @@ class DeclarationService implements FleetDifference.Spelling {
         return done.result();
     }
 
-    private DeclarationResult withNext(Unplanned read, BooleanSupplier abandoned) {
+    /// Empty if the plan has ended early, because the machines that it has not reached would seem to get no update.
+    private Optional<DeclarationResult> withNext(Unplanned read, BooleanSupplier abandoned) {
         if (read.copy() == null) {
-            return read.result();
+            return Optional.of(read.result());
         }
         UpdatePlan plan = plans.run(read.copy(), new PlanScope.Next(false), abandoned);
+        if (plan.endedEarly()) {
+            return Optional.empty();
+        }
         // `apply` has its own warnings for these.
-        return read.result()
+        return Optional.of(read.result()
                 .planned(
                         NextUpdate.of(plan),
                         plan.diagnostics().stream()
                                 .filter(warning -> warning.code() != DiagnosticCode.PLAN_ONE_RING
                                         && warning.code() != DiagnosticCode.LATEST_UPDATE_NOT_IMPORTED
                                         && warning.code() != DiagnosticCode.PLAN_EXTERNAL_INSTALLER)
-                                .toList());
+                                .toList()));
     }
 
     private Unplanned read(FleetId id, DeclarationBody body, boolean prune, String caller, boolean withPlan) {

@@ -17,6 +17,7 @@ import io.hotfleet.rehearsal.setup.ServiceAnswers;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.StrictForm;
+import io.hotfleet.rest.Turns;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.quarkus.runtime.annotations.RegisterResources;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -27,6 +28,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,6 +45,11 @@ import org.jspecify.annotations.Nullable;
 @RegisterForReflection(targets = SetupProposal.class, registerFullHierarchy = true)
 @RegisterResources(globs = "demo-fleet.yaml") // part of the library that plans the proposal
 class SetupResource {
+    private static final Duration WAIT_MAX = Duration.ofMinutes(2);
+
+    /// A set-up keeps its fleet in memory while others are read. [SetupPlans] plans only two, so a turn is soon free.
+    private final Turns inMemory = new Turns(4, "Other set-ups are still being read.");
+
     private final Fleets fleets;
     private final DeclarationService declarations;
     private final CurrentCaller caller;
@@ -144,7 +151,8 @@ class SetupResource {
                 named -> setup.zone() == null ? livePolicy(form, named, files) : Optional.empty(),
                 new SetupPlans(() -> plans.deadline(caller.hasLeft())));
         boolean accepts = ApplyRequest.flag("acceptProposals", form.acceptProposals);
-        return FleetFiles.reading(() -> setup.propose(files, context, question -> accepts));
+        return inMemory.take(
+                WAIT_MAX, () -> FleetFiles.reading(() -> setup.propose(files, context, question -> accepts)));
     }
 
     /// Only a fleet file or the request names a fleet; the default name must not find one.
