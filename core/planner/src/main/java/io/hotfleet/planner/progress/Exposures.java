@@ -250,6 +250,10 @@ public final class Exposures {
                     case NODE_REPORT -> unit.held().isEmpty() ? ExposureCause.SCHEDULED : ExposureCause.NOT_READY;
                     case NODE_DOWN, NEVER_SEEN, QUORUM, WINDOW_TOO_SHORT, DEFERRED, HOST_HELD ->
                         ExposureCause.NOT_READY;
+                    case HOLD ->
+                        reader.holdsOnGuests(unit.facts(), member).findAny().isPresent()
+                                ? ExposureCause.ON_HOLD
+                                : ExposureCause.OTHER_MACHINES;
                     default -> ExposureCause.OTHER_MACHINES;
                 };
         return cause.because(waiting.message(), offer.rollout());

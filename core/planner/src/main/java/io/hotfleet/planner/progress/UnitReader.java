@@ -2,6 +2,7 @@ package io.hotfleet.planner.progress;
 
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.decision.UnitDecider;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
@@ -9,6 +10,7 @@ import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.OtherLedger;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.restart.RestartFence;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.Restraints;
@@ -23,6 +25,7 @@ import io.hotfleet.planner.selection.Selection;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.state.StateReader;
 import io.hotfleet.planner.state.WorkingSet;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Decision;
@@ -37,6 +40,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -198,8 +202,9 @@ public record UnitReader(LiveView in, RolloutGates gates) {
         Unit unit = facts.snapshot().unit();
         return switch (obstacle.code()) {
             case HOLD ->
-                facts.restraints().holds().stream()
-                        .filter(hold -> hold.covers(unit, plan().definition().policy()))
+                Stream.concat(
+                                facts.restraints().holds().stream().filter(hold -> hold.covers(unit, in.policy())),
+                                unit.members().stream().flatMap(member -> holdsOnGuests(facts, member)))
                         .mapToLong(hold -> hold.until() == null
                                 ? Minutes.NEVER
                                 : in.live().clock().minute(hold.until()))
@@ -227,6 +232,17 @@ public record UnitReader(LiveView in, RolloutGates gates) {
                         plan().definition(), unit.restraints(), in.patience().grace())
                 .hosts()
                 .overrunSince(unit.snapshot(), member.number(), minute());
+    }
+
+    /// It does not read the guests, so it includes the holds of those that are off.
+    Stream<FleetHold> holdsOnGuests(Facts facts, Member host) {
+        Topology topology = in.topology();
+        return topology.dependencies().hosts().guestsOf(host.number()).stream()
+                .map(HostedMachines.Carried::guest)
+                .flatMap(guest -> facts
+                        .restraints()
+                        .holdsOn(topology.unit(guest.unit()), topology.machine(guest.machine()), in.policy())
+                        .stream());
     }
 
     public long minute() {

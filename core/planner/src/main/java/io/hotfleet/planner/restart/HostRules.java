@@ -37,6 +37,23 @@ public record HostRules(RestartRules rules) {
                         .map(why -> guestIsHeld(host, guest, why)));
     }
 
+    /// All holds of which [#holdOnGuest] names the first.
+    public List<FleetHold> holdsOnGuests(Member host) {
+        List<FleetHold> found = new ArrayList<>();
+        for (Place guest : guests(host)) {
+            UnitSnapshot unit = units().unit(guest.unit());
+            List<FleetHold> holds = rules.restraints()
+                    .holdsOn(
+                            unit.unit(),
+                            unit.unit().member(guest.machine()),
+                            rules.fleet().policy());
+            if (!holds.isEmpty() && rules.availability().isRunning(unit, guest.machine())) {
+                found.addAll(holds);
+            }
+        }
+        return found;
+    }
+
     /// A freeze of a running guest's ring.
     public record GuestFreeze(FreezeCalendar.Period period, Obstacle obstacle) {}
 

@@ -45,12 +45,11 @@ public record Restraints(
         return Optional.empty();
     }
 
-    /// Whether the machine is on hold, and all of its holds let rings continue. The fleet's pause does not count.
-    public boolean letRingsPass(Unit unit, Member member, Policy policy) {
-        List<FleetHold> own = holds.stream()
+    /// All holds that cover the machine. The fleet's pause does not count.
+    public List<FleetHold> holdsOn(Unit unit, Member member, Policy policy) {
+        return holds.stream()
                 .filter(hold -> !hold.pausesFleet() && hold.covers(unit, member, policy))
                 .toList();
-        return !own.isEmpty() && own.stream().allMatch(FleetHold::letRingsContinue);
     }
 
     /// Whether the stored state of the unit's machines may be out of date.

@@ -7,20 +7,25 @@ import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.restart.FleetHold;
-import io.hotfleet.planner.restart.Restraints;
+import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.ring.RolloutGates;
+import io.hotfleet.planner.selection.LiveSelector;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.unit.UnitSnapshot;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Marks the machines in hand whose holds let rings continue. A hold that has cost a machine a window keeps that effect
 /// until the machine is updated, or the next ring would wait for a skipped window after all.
+///
+/// The holds on a host's running guests count as its own, unless its next update needs no restart.
 @NullMarked
-record HoldReview(LiveContext in, RolloutGates gates, Restraints restraints, WorkingSet units) {
+record HoldReview(LiveContext in, RolloutGates gates, RestartRules rules, WorkingSet units) {
 
     void run() {
-        boolean anyLets = restraints.holds().stream().anyMatch(FleetHold::letRingsContinue);
+        boolean anyLets = rules.restraints().holds().stream().anyMatch(FleetHold::letRingsContinue);
         MarkChanges changes = new MarkChanges(in, units);
         for (UnitSnapshot unit : units.snapshots()) {
             for (Node node : unit.nodes()) {
@@ -33,22 +38,38 @@ record HoldReview(LiveContext in, RolloutGates gates, Restraints restraints, Wor
     }
 
     private Marks reviewed(UnitSnapshot unit, Node node) {
-        Member member = unit.unit().member(node.machine());
+        List<FleetHold> holds = delaying(unit, node);
         Marks marks = node.marks();
         Mark.Event held = marks.first(Kind.ON_HOLD);
-        if (restraints.letRingsPass(unit.unit(), member, in.policy())) {
+        if (!holds.isEmpty() && holds.stream().allMatch(FleetHold::letRingsContinue)) {
             boolean begins = held == null
                     && !MachineReview.isInstalling(in, unit, node)
                     && MachineReview.openOffer(in, gates, unit, node) != null;
             return begins ? marks.with(new Mark.Event(Kind.ON_HOLD, null, in.minute(), false)) : marks;
         }
         Marks free = marks.without(Kind.ON_HOLD);
-        if (restraints.withoutPause().hold(unit.unit(), member, in.policy()).isPresent()) {
+        if (!holds.isEmpty()) {
             return free.without(Kind.WINDOW_HELD);
         }
         MaintenanceWindow window = unit.unit().window();
         return held != null && window != null && window.at(held.at()).start() < in.minute()
                 ? free.with(new Mark.Event(Kind.WINDOW_HELD, null, in.minute(), false))
                 : free;
+    }
+
+    private List<FleetHold> delaying(UnitSnapshot unit, Node node) {
+        Member member = unit.unit().member(node.machine());
+        List<FleetHold> own = rules.restraints().holdsOn(unit.unit(), member, in.policy());
+        List<FleetHold> ofGuests = rules.hosts().holdsOnGuests(member);
+        return ofGuests.isEmpty() || isHotpatchNext(unit, node, member)
+                ? own
+                : Stream.concat(own.stream(), ofGuests.stream()).toList();
+    }
+
+    private boolean isHotpatchNext(UnitSnapshot unit, Node node, Member member) {
+        return new LiveSelector(in.selector(gates))
+                .select(node, member, unit.unit().ring(), in.minute())
+                .filter(next -> !next.update().restart())
+                .isPresent();
     }
 }

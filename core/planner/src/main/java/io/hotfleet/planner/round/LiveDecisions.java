@@ -167,7 +167,7 @@ final class LiveDecisions {
         wake(connected);
         Map<Integer, UnitState> asleep = wake(sleeping);
         UnitDecider planner = planner(rollouts);
-        new HoldReview(in, rollouts, planner.rules().restraints(), units).run();
+        new HoldReview(in, rollouts, planner.rules(), units).run();
         List<String> withdrawn = new ArrayList<>();
         // The fence of a withdrawn restart can be an objection to the command of a related machine.
         while (withdrawn.addAll(withdraw(planner, units.snapshots()))) {
