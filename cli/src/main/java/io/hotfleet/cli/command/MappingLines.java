@@ -120,16 +120,22 @@ final class MappingLines {
         int[] widths = new int[rows.getFirst().size()];
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
+                widths[i] = Math.max(widths[i], width(row.get(i)));
             }
         }
         return rows.stream()
                 .map(row -> IntStream.range(0, widths.length)
-                        .mapToObj(i -> "  " + row.get(i)
-                                + " ".repeat(widths[i] - row.get(i).length()))
+                        .mapToObj(i -> "  " + row.get(i) + " ".repeat(widths[i] - width(row.get(i))))
                         .collect(Collectors.joining())
                         .stripTrailing())
                 .toList();
+    }
+
+    /// A terminal gives two cells to each character of Chinese, Japanese and Korean.
+    private static int width(String text) {
+        return text.codePoints()
+                .map(c -> (c >= 0x2E80 && c <= 0xD7A3) || (c >= 0xFF01 && c <= 0xFF60) ? 2 : 1)
+                .sum();
     }
 
     private static String cut(String text, int charsMax) {

@@ -77,6 +77,9 @@ final class OpenPoints {
                 .map(value -> "\"%s\" (%d)".formatted(value.text(), value.rows()))
                 .collect(Collectors.joining(", ", "", shown.size() < unknown.size() ? ", …" : ""));
         String advice = ofEnvironments ? "; for test servers, add " + String.join(" ", answers) : "";
+        if (answers.stream().anyMatch(answer -> answer.contains("=" + SYSTEM))) {
+            advice = "; if their versions differ, correct the cells, or pass an export of Active Directory as well";
+        }
         lines.add("not understood under \"%s\": %s%s".formatted(column.heading(), values, advice));
         if (!ofEnvironments) {
             options.addAll(answers);

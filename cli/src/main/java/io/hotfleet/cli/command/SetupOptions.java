@@ -23,6 +23,7 @@ import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.setup.FleetText;
+import io.hotfleet.inventory.table.Column;
 import io.hotfleet.rehearsal.setup.FleetSetup;
 import io.hotfleet.rehearsal.setup.GroupOrder;
 import io.hotfleet.rehearsal.setup.ServiceAnswers;
@@ -157,7 +158,20 @@ final class SetupOptions {
         int usualLimit = folded ? DOUBTS_SHOWN_MAX : DOUBTS_LOGGED_MAX;
         int rowsMax = details.isRequested() ? Integer.MAX_VALUE : usualLimit;
         if (proposal.fleetFile() == null) {
-            throw refusal(hasProposals(proposal) ? propose(columns, pace, true) : proposal, rowsMax, arguments);
+            SetupProposal guessed = hasProposals(proposal) ? propose(columns, pace, true) : proposal;
+            Optional<ColumnQuestion> codes = guessed.questions().stream()
+                    .filter(SetupOptions::isAboutCodes)
+                    .findFirst();
+            // Only a column that is read as windows shows which of its cells need an answer.
+            List<String> mapped = codes.stream()
+                    .map(question -> TableAnswers.column(question.headings().getFirst(), Column.Other.WINDOW.label()))
+                    .toList();
+            throw refusal(
+                    codes.isEmpty() ? guessed : propose(columns, pace, true, mapped),
+                    codes,
+                    mapped,
+                    rowsMax,
+                    arguments);
         }
         OpenPoints open = new OpenPoints(proposal, true, rowsMax);
         String command = ShellCommand.local()
@@ -219,16 +233,27 @@ final class SetupOptions {
                         .filter(option -> !folded || (pace == Pace.PROMPT && option.pace() == pace))
                         .toList(),
                 pace);
-        Messages.print(folded ? "--column and --value correct the mapping; --all --force adds details" : CORRECTIONS);
+        Messages.print(
+                folded
+                        ? "to correct it, add --column MEANING=HEADING (such as name, cluster, runsOn, ring) or --value 'HEADING: CELL=leave-out'; --all --force adds details"
+                        : CORRECTIONS);
         if (hasProposals(proposal)) {
             Messages.print("warning: the questions above are open; to give the proposed answers, run: "
                     + again(arguments, List.of(output.standardOutput() ? "" : "--force", "--accept-proposals")));
         } else if (!proposal.questions().isEmpty()) {
             Messages.print("warning: the questions above are open; run init again with --force and their options");
         }
-        Messages.print(
-                "machines: %d; these files also suit rehearse --next, stress and plan".formatted(proposal.machines()));
+        Messages.print("machines: " + proposal.machines()
+                + (folded ? "" : "; these files also suit rehearse --next, stress and plan"));
         Messages.print((output.standardOutput() ? "" : "wrote " + name + "; ") + "next, run: " + command);
+    }
+
+    /// Whether one column seems to give the windows, but in words or codes that cannot be read.
+    private static boolean isAboutCodes(ColumnQuestion question) {
+        return question.topic() == ColumnQuestion.Topic.WINDOW
+                && question.proposed().isEmpty()
+                && question.yes().isEmpty()
+                && question.headings().size() == 1;
     }
 
     private static boolean hasProposals(SetupProposal proposal) {
@@ -238,16 +263,27 @@ final class SetupOptions {
 
     private void printMapping(SetupProposal proposal, OpenPoints open) {
         Messages.printTable(MappingLines.of(proposal.mapping(), folded));
-        proposal.mapping().guesses().forEach(guess -> Messages.print(MappingLines.oneLine("guess: " + guess(guess))));
+        proposal.mapping()
+                .guesses()
+                .forEach(guess -> Messages.print(
+                        MappingLines.oneLine("guess: " + (folded ? GuessLines.of(guess) : guess.withOptions()))));
+        GuessLines.aboutOpenVersions(proposal.mapping()).ifPresent(Messages::print);
         open.lines().forEach(line -> Messages.print(MappingLines.oneLine(line)));
     }
 
     /// Reports at once everything that keeps the tables from becoming a fleet.
     ///
     /// @param proposal with the proposed answers, because they decide what else is missing
-    private Failure refusal(SetupProposal proposal, int rowsMax, List<String> arguments) {
+    /// @param codes the question that `mapped` has answered
+    private Failure refusal(
+            SetupProposal proposal,
+            Optional<ColumnQuestion> codes,
+            List<String> mapped,
+            int rowsMax,
+            List<String> arguments) {
         OpenPoints open = new OpenPoints(proposal, window != null, rowsMax);
         List<String> options = new ArrayList<>(open.options());
+        options.addAll(0, mapped.stream().map(TableAnswers::option).toList());
         if (!acceptProposals && !proposal.mapping().guesses().isEmpty()) {
             options.addFirst("--accept-proposals");
         }
@@ -257,6 +293,9 @@ final class SetupOptions {
             return Failure.badInput(Objects.toString(proposal.problem(), HAS_FLEET_FILE));
         }
         printMapping(proposal, open);
+        codes.ifPresent(question -> Messages.print(
+                MappingLines.oneLine("if \"%s\" does not limit restarts, add %s in place of its other options"
+                        .formatted(question.headings().getFirst(), TableAnswers.options(question.no())))));
         int rows = proposal.doubts().size();
         String cause;
         if (rows > 0) {
@@ -290,26 +329,6 @@ final class SetupOptions {
                 ? WarningDigest.harmful(all).stream().map(line -> "warning: " + line)
                 : all.stream()
                         .map(warning -> (warning.severity() == Severity.INFO ? "" : "warning: ") + warning.message());
-    }
-
-    /// What was assumed, and how to say otherwise.
-    private String guess(ColumnQuestion question) {
-        if (!folded) {
-            return question.withOptions().toString();
-        }
-        List<String> other = question.proposed().equals(question.yes()) ? question.no() : question.yes();
-        return assumed(question) + (other.isEmpty() ? "" : "; otherwise " + TableAnswers.options(other));
-    }
-
-    private static String assumed(ColumnQuestion question) {
-        String choices = TableAnswers.options(question.proposed());
-        return switch (question.topic()) {
-            case EDITION -> "Server 2022 is not Azure Edition on " + question.example();
-            case SUGGESTED_SYSTEM -> "the table shows the installed system of " + question.example();
-            case VALUES -> question.example();
-            case WINDOW, OTHER_HOURS, ZONE -> choices + ", for example " + question.example();
-            default -> choices;
-        };
     }
 
     static @Nullable HotpatchAnswer answer(@Nullable String hotpatching) {

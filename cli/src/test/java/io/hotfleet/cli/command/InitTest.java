@@ -8,6 +8,7 @@ import io.hotfleet.report.section.Fold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,11 +52,56 @@ class InitTest {
     void aTableWithoutVersionsGetsOneLineThatSaysWhatToAdd() throws IOException {
         Path table = Files.writeString(folder.resolve("servers.csv"), "Name,OS\na1,Windows\na2,Windows\n");
 
-        assertThat(run("init", "-", "--zone=UTC", "--from", table.toString()).err())
-                .filteredOn(line -> line.contains("Windows version"))
+        List<String> lines =
+                run("init", "-", "--zone=UTC", "--from", table.toString()).err();
+
+        assertThat(lines)
+                .filteredOn(line -> line.contains("Active Directory"))
                 .singleElement()
                 .asString()
-                .contains("a1, a2", "add a column OS");
+                .contains("\"Windows\" (2)");
+        assertThat(lines.getLast()).contains("--value 'OS: Windows=SYSTEM'");
+    }
+
+    @Test
+    void oneRunShowsTheMappingAndACommandThatSettlesEverything() throws IOException {
+        String table = Files.writeString(folder.resolve("servers.csv"), """
+                        Equipo;Base;u_patch_window
+                        a1;Windows Server 2019;MW-A
+                        a2;Windows;MW-A
+                        a3;Windows Server 2019;
+                        """).toString();
+
+        Result refused = run("init", "-", "--zone=UTC", "--from", table);
+        Result written = run(
+                "init",
+                "-",
+                "--zone=UTC",
+                "--from",
+                table,
+                "--accept-proposals",
+                "--column",
+                "window=u_patch_window",
+                "--value",
+                "Base: Windows=Windows Server 2016",
+                "--value",
+                "u_patch_window: MW-A=sunday 01:00-05:00",
+                "--window",
+                "saturday 22:00-04:00");
+
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.err())
+                .map(line -> line.strip().replaceAll(" +", " "))
+                .contains("Equipo name (guess) a1 | a2 | a3");
+        assertThat(refused.err().getLast())
+                .contains(
+                        "--accept-proposals",
+                        "--column window=",
+                        "'u_patch_window: MW-A=WINDOW'",
+                        "'Base: Windows=SYSTEM'",
+                        "--window WINDOW");
+        assertThat(written.exitCode()).isZero();
+        assertThat(written.err()).anyMatch(line -> line.matches(" +a2 +Windows Server 2016 +sunday 01:00.*"));
     }
 
     @Test

@@ -125,8 +125,8 @@ public enum ColumnText implements MessageCode {
     PROPOSING_NO("{0} Yes: {1} No (proposed): {2}", "{0} Ja: {1} Nein (vorgeschlagen): {2}"),
     PROPOSING_NEITHER("{0} Yes: {1} No: {2}", "{0} Ja: {1} Nein: {2}"),
     WRITE_THE_WINDOW(
-            "pass --column window=HEADING, and for each cell --value 'HEADING: CELL=3rd saturday 22:00-02:00'; or write such windows into one column of a CSV file or workbook.",
-            "Geben Sie --column window=ÜBERSCHRIFT an und für jede Zelle --value 'ÜBERSCHRIFT: ZELLE=3. Samstag 22:00-02:00', oder schreiben Sie solche Wartungsfenster in eine Spalte einer CSV-Datei oder Arbeitsmappe."),
+            "explain each cell, as in --value 'HEADING: CELL=saturday'. For codes, pass --column window=HEADING and --value 'HEADING: CELL=3rd saturday 22:00-02:00'; or write such windows into one column of a CSV file or workbook.",
+            "Erklären Sie jede Zelle, etwa mit --value 'ÜBERSCHRIFT: ZELLE=Samstag'. Geben Sie für Kürzel --column window=ÜBERSCHRIFT und --value 'ÜBERSCHRIFT: ZELLE=3. Samstag 22:00-02:00' an, oder schreiben Sie solche Wartungsfenster in eine Spalte einer CSV-Datei oder Arbeitsmappe."),
     SYSTEM_FOUND_BY_CELLS("operating system read from \"{0}\"", "Betriebssystem aus „{0}“ gelesen");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.

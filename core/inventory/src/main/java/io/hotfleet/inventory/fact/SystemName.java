@@ -4,6 +4,7 @@ import io.hotfleet.domain.Product;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
+import java.text.Normalizer;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -33,14 +34,22 @@ public sealed interface SystemName {
     record Unrecognised() implements SystemName {}
 
     static SystemName of(String text) {
-        return Parser.parse(certainPart(text));
+        return Parser.parse(Normalizer.normalize(certainPart(text).replace("™", ""), Normalizer.Form.NFKC));
     }
 
     /// VMware's name for every version from Server 2016 on, if vSphere knows no newer one.
     static boolean isServer2016OrLater(String text) {
-        return of(text) instanceof Vague
+        return text.contains("2016")
+                && of(text) instanceof Vague
                 && Headings.key(text).contains("server2016")
                 && certainPart(text).equals(text);
+    }
+
+    /// vSphere also gives its label for Server 2022 to guests that are newer than itself.
+    static boolean isOpenLabel(String text) {
+        return text.equalsIgnoreCase("Microsoft Windows Server 2022 (64-bit)")
+                || text.equalsIgnoreCase("Microsoft Windows Server 2022 (64 bit)")
+                || isServer2016OrLater(text);
     }
 
     /// Format-Table cuts long values, and "Datacenter ..." may continue with "Azure Edition", and
@@ -81,6 +90,10 @@ public sealed interface SystemName {
         private static final Pattern CLIENT = Pattern.compile("(?:microsoft|ms)?(?:windows|win|w)(xp|7|8|10|11)(.*)");
         private static final Pattern CLIENT_VERSION = Pattern.compile("2[1-9]h[12]");
         private static final Pattern OPEN_ENDED = Pattern.compile("orlater|andlater|oderhoeher|oderspaeter|oderneuer");
+        /// vSphere translates "or later", but its labels never name an edition.
+        private static final Pattern OPEN_ENDED_LABEL = Pattern.compile(
+                "(?iu)Microsoft Windows Server 2016 ?(?!.*(st[aá]nd|std|data|essent|core|edition))\\p{L}[\\p{L} ]{1,30}\\(64.*");
+
         private static final Pattern OTHER_SYSTEM = Pattern.compile("linux|ubuntu|debian|centos|redhat|rhel|suse|sles"
                 + "|photon|coreos|bsd|solaris|macos|macmdm|android|chromeos|esxi|ontap"
                 + "|fedora|rocky|darwin|netapp|onefs|synology|truenas|samba|^(ios|ipados|aix|unix|kali|alpine)"
@@ -96,7 +109,9 @@ public sealed interface SystemName {
             }
             String key = Headings.key(text.replaceAll("(?i)\\((r|tm)\\)", ""));
             boolean windows = key.matches("(microsoft|ms)?windows.*");
-            if (windows && OPEN_ENDED.matcher(key).find()) {
+            if (windows
+                    && (OPEN_ENDED.matcher(key).find()
+                            || OPEN_ENDED_LABEL.matcher(text).matches())) {
                 return new Vague();
             }
             if (key.matches("(microsoft)?(azurestackhci|azurelocal).*")) {

@@ -5,12 +5,12 @@ import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.PlainText;
+import io.hotfleet.inventory.fact.SystemName;
 import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.inventory.table.Layout;
 import io.hotfleet.inventory.table.NameCandidates;
 import io.hotfleet.inventory.table.PlacementColumn;
-import io.hotfleet.inventory.table.SystemCells;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,7 +155,7 @@ public final class SurveyedTable {
         int systems = layout.systems();
         return systems >= 0
                 && systems < width()
-                && values(systems).keySet().stream().anyMatch(SystemCells::isOpenLabel)
+                && values(systems).keySet().stream().anyMatch(SystemName::isOpenLabel)
                 && index == layout.otherSystems();
     }
 

@@ -188,7 +188,7 @@ final class FactCells {
             Fact source = isOpen(text(Fact.PRODUCT)) || isVague(text(Fact.PRODUCT)) ? Fact.BUILD : Fact.PRODUCT;
             boolean named = source == Fact.PRODUCT || isSystemName(text(source));
             String system = named && source == Fact.BUILD ? withWindows(text(source)) : text(Fact.PRODUCT);
-            if (SystemCells.isOpenLabel(system)) {
+            if (SystemName.isOpenLabel(system)) {
                 if (!SystemCells.namesVersion(line.cell(otherSystems))) {
                     labelOfVSphere(system);
                     return null;

@@ -31,6 +31,7 @@ public final class ForeignDays {
     public static Optional<String> inEnglish(String cell) {
         return Optional.of(DAY.matcher(cell).replaceAll(ForeignDays::english))
                 .filter(text -> !text.equals(cell))
+                .map(WindowCells::withColons)
                 .filter(text ->
                         ScheduleCells.isDays(text) || WindowCells.parsed(text).isPresent());
     }

@@ -132,7 +132,7 @@ final class GuestClusters {
     /// About a column whose heading only contains "cluster", if that may be the hypervisor's.
     static Optional<ColumnQuestion> aboutUnmapped(ColumnCells column) {
         Predicate<String> named = PartnerCells::isLabel;
-        boolean doubtful = HeadingWords.of(column.heading()).matches("(.* )?" + HEADING + "( .*)?")
+        boolean doubtful = HeadingWords.of(column.heading()).contains(HEADING)
                 && column.any(named.and(cell -> isMixed(column, cell)));
         return doubtful
                 ? Optional.of(keepingApart(column, named, List.of(TableAnswers.column(column.heading(), HEADING))))

@@ -355,10 +355,6 @@ public final class Layout {
                         .mapToObj(i -> Diagnostic.of(DiagnosticCode.COLUMN_SUGGESTED, header.get(i), column.label()));
     }
 
-    private boolean hasAny(String... headings) {
-        return !Collections.disjoint(keys, List.of(headings));
-    }
-
     /// The column of virtual machines, if the names are taken from another one; otherwise -1.
     public int unreadVirtualMachines() {
         return Stream.of("vmname", "vm", "virtualmachine", "virtuellemaschine")
@@ -368,11 +364,17 @@ public final class Layout {
                 .orElse(-1);
     }
 
-    /// Whether the headings fit a list of people: a name, a role, and how to reach them.
+    /// Whether the columns fit a list of people: a name, a role, and how to reach them.
     public boolean fitsContacts() {
         return size() == 2
                 && indexes.containsKey(new Column.OfFact(Fact.ROLES))
-                && hasAny("phone", "telephone", "telefon", "tel", "mobile", "mobil", "email", "mail");
+                && unread().anyMatch(index -> sample.most(index, Layout::reachesPerson));
+    }
+
+    /// An e-mail address, or a telephone number or extension.
+    private static boolean reachesPerson(String cell) {
+        return cell.contains("@")
+                || (cell.length() > 2 && cell.chars().allMatch(c -> Character.isDigit(c) || "+-/() ".indexOf(c) >= 0));
     }
 
     /// -1 if the table does not have the column.

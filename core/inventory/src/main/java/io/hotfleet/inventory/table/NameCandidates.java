@@ -63,9 +63,16 @@ public final class NameCandidates {
         }
         Candidate read = candidates.of(layout.index(Column.Other.NAME));
         return best.filter(Candidate::isLikeHosts)
-                .filter(other -> read.distinct() <= DISTINCT_MIN || (read.likeness() <= WORD && other.headed()))
+                .filter(other -> read.distinct() <= DISTINCT_MIN
+                        || (read.likeness() <= WORD && other.headed())
+                        || candidates.areHostsOf(read, other))
                 .filter(other -> !other.repeatedElsewhere() || read.distinct() <= DISTINCT_MIN)
                 .map(Candidate::index);
+    }
+
+    /// Whether the names that are read repeat beside distinct ones, under a heading that also suits hypervisors.
+    private boolean areHostsOf(Candidate read, Candidate guests) {
+        return read.distinct() < guests.distinct() && PlacementColumn.mayHaveHosts(layout, read.index());
     }
 
     /// The unread column whose cells leave no doubt that they name hosts.

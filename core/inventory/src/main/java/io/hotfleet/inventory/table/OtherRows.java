@@ -15,7 +15,7 @@ public final class OtherRows {
             + "|\\(?[0-9]+ (servers?|machines?|maschinen|rechner|computers?|rows?|zeilen|items?|einträge|vms?)\\b.*");
     private static final Pattern NUMBER = Pattern.compile("[0-9][0-9.,' ]*%?");
     private static final Pattern NOTE = Pattern.compile("(#|\\*|//).*|[^:]*:( .*)?|([^ ]+ ){2}.*");
-    private static final Pattern DATE = Pattern.compile("[0-9]{1,4}[./-][0-9]{1,2}[./-][0-9]{1,4}([ T].*)?");
+
     private static final Pattern DATE_LABEL = Pattern.compile(
             "stand|datum|date|asof|(last)?(created|exported|generated|updated)(on|at)?|(erstellt|exportiert)(am)?");
     private static final int LABEL_CHARS_MAX = 500;
@@ -81,7 +81,7 @@ public final class OtherRows {
     }
 
     static boolean isDate(String cell) {
-        return DATE.matcher(cell).matches();
+        return WindowCells.DATE.matcher(cell).find();
     }
 
     private static boolean isRowCount(String line) {

@@ -130,7 +130,25 @@ public final class PlacementColumn {
                 .or(() -> open.stream()
                         .filter(index -> kind == Placement.Kind.RUNS_ON && hasSharedHosts(layout, index))
                         .findFirst())
+                .or(() -> open.stream()
+                        .filter(index -> kind == Placement.Kind.RUNS_ON && hasSharedAddresses(layout, index))
+                        .findFirst())
                 .orElse(-1);
+    }
+
+    /// Several addresses that repeat may be those of hosts, but also of gateways or name servers.
+    private static boolean hasSharedAddresses(Layout layout, int index) {
+        Sample sample = layout.sample();
+        long distinct = sample.values(index).distinct().count();
+        return sample.most(index, InventoryFile::isAddress)
+                && distinct > 1
+                && distinct * 2 <= sample.values(index).count()
+                && !PartnerCells.isHeaded(layout.header().get(index));
+    }
+
+    /// Whether a column that is read as names could also have hosts, by its heading or its cells.
+    static boolean mayHaveHosts(Layout layout, int index) {
+        return isHeadedAsHosts(layout, index) || hasSharedHosts(layout, index);
     }
 
     private static boolean isHeadedAsHosts(Layout layout, int index) {
@@ -219,8 +237,9 @@ public final class PlacementColumn {
                 };
         // A column "Host" may also have each server's own address.
         boolean likely = topic != Topic.HOST
-                || placements.stream()
-                        .anyMatch(one -> one.machines().size() > 1 || !InventoryFile.isAddress(one.name()));
+                || (mayHaveHosts(layout, index)
+                        && placements.stream()
+                                .anyMatch(one -> one.machines().size() > 1 || !InventoryFile.isAddress(one.name())));
         if (!placements.isEmpty()) {
             String example = ColumnCells.listed(
                     placements.stream().map(PlacementRecord::name).distinct(), ", ");

@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.SystemName;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -14,10 +15,6 @@ public final class SystemCells {
     private static final Pattern WINDOWS =
             Pattern.compile("(?i)(microsoft |ms )?(win|ws ?20|w2k|server 20)(?!.*guest).*");
     private static final Pattern YEAR = Pattern.compile("(?i)20[12][0-9]([ -](r2|st|d[ac]|core|ess).*)?");
-
-    /// vSphere also gives this label to guests that are newer than itself.
-    private static final Pattern VSPHERE_SERVER_2022 =
-            Pattern.compile("(?i)Microsoft Windows Server 2022 \\(64[- ]bit\\)");
 
     /// Not the `20348.1` of `20348.1.amd64fre`, which is the build of the installation media.
     private static final Pattern BUILD = Pattern.compile("(?<![0-9])[12][0-9]{4}\\.[1-9][0-9]{0,4}(?![0-9]|\\.\\w)");
@@ -37,12 +34,6 @@ public final class SystemCells {
     /// Stricter than [#namesVersion], which would also accept a year or an asset tag.
     public static boolean namesWindows(String text) {
         return WINDOWS.matcher(text).matches() && (namesVersion(text) || SystemName.isServer2016OrLater(text));
-    }
-
-    /// Whether it is a label of vSphere that may also stand for a newer version.
-    public static boolean isOpenLabel(String text) {
-        return SystemName.isServer2016OrLater(text)
-                || VSPHERE_SERVER_2022.matcher(text).matches();
     }
 
     /// Any operating system, with or without its version.
@@ -75,6 +66,16 @@ public final class SystemCells {
 
     /// A build is never read unasked, because that of a target or an agent would show a server as patched.
     static Optional<ColumnQuestion> question(ColumnCells column, Layout layout) {
+        if (layout.lacksProduct() && completesSystems(column, layout)) {
+            String systems = Layout.PRODUCT.label() + "=" + layout.header().get(column.index() - 1);
+            return Optional.of(new ColumnQuestion(
+                    Topic.SYSTEM,
+                    List.of(column.heading()),
+                    column.examples(cell -> true),
+                    List.of(systems, Layout.BUILD.label() + "=" + column.heading()),
+                    List.of(column.declined()),
+                    ColumnQuestion.Proposal.YES));
+        }
         boolean products = layout.lacksProduct()
                 && (column.any(SystemCells::namesWindows)
                         || isFullOfForeignSystems(column)
@@ -86,6 +87,26 @@ public final class SystemCells {
         boolean likely = !mayBeOfOtherSystem(column.heading()) && !column.most(cell -> cell.matches("[0-9]{4}"));
         Column meaning = products ? Layout.PRODUCT : Layout.BUILD;
         return Optional.of(column.question(Topic.SYSTEM, column.examples(cell -> true), meaning.label(), likely));
+    }
+
+    /// Whether the column has the versions that the one before it lacks, such as 2019 after "Windows Server".
+    private static boolean completesSystems(ColumnCells column, Layout layout) {
+        int systems = column.index() - 1;
+        boolean isFree = layout.index(Layout.PRODUCT) < 0
+                ? layout.unread().anyMatch(index -> index == systems && !layout.isOverridden(index))
+                : layout.index(Layout.PRODUCT) == systems;
+        if (!isFree
+                || layout.index(Layout.BUILD) >= 0
+                || layout.isChosen(Layout.BUILD)
+                || mayBeOfOtherSystem(column.heading())) {
+            return false;
+        }
+        List<String> versions = layout.sample().lines().stream()
+                .filter(line -> SystemName.of(line.cell(systems)) instanceof SystemName.Vague)
+                .map(line -> line.cell(column.index()))
+                .filter(cell -> !cell.isEmpty())
+                .toList();
+        return !versions.isEmpty() && versions.stream().allMatch(cell -> namesVersion(cell) || isBuild(cell, true));
     }
 
     private static boolean isFullOfForeignSystems(ColumnCells column) {

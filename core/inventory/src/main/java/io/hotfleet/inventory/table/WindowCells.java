@@ -26,7 +26,7 @@ public record WindowCells(Map<Other, String> cells) {
                     + "|mon|tue|wed|thu|fri|sat|sun|weekends?|(?-i:Mo|Di|Mi|Do|Fr|Sa|So)(?=$|\\.? [0-9]))(?![a-z])");
     static final Pattern TIMES = Pattern.compile(
             "(?i)(?<![0-9:])[0-9]{1,2}(?::[0-9]{2}| ?[ap]m) ?(?:[-–]|to|bis) ?[0-9]{1,2}(?::[0-9]{2}| ?[ap]m)");
-    static final Pattern SOME_WEEKS = Pattern.compile(
+    public static final Pattern SOME_WEEKS = Pattern.compile(
             "(?i)^(?:week|wk|woche)[ _-]?[1-5]\\b|^(?:(?:1st|2nd|3rd|4th|first|second|third|fourth|last)"
                     + " week|(?:odd|even) weeks?)$|^occurs "
                     + "|\\b(?:1st|2nd|3rd|4th|first|second|third|fourth|last|other) " + DAY
@@ -155,12 +155,17 @@ public record WindowCells(Map<Other, String> cells) {
         }
     }
 
+    /// French and Portuguese write 22:00 as 22h00.
+    static String withColons(String text) {
+        return text.replaceAll("(?i)\\b([0-2]?[0-9])h([0-5][0-9])\\b", "$1:$2");
+    }
+
     /// A workbook stores a time as a fraction of a day. 0.30 is a time with a dot.
     static String time(String text) {
         return text.matches("0\\.(5|[27]5|[0-9]{3,20})|[0-9]\\.[0-9]{1,20}E-[0-9]")
                 ? LocalTime.MIDNIGHT
                         .plusMinutes(Math.round(Double.parseDouble(text) * 1_440))
                         .toString()
-                : text;
+                : withColons(text);
     }
 }

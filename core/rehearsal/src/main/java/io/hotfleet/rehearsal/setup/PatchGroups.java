@@ -26,8 +26,8 @@ final class PatchGroups {
             Pattern.compile("(?<![a-z])(qa|qs|uat|stag(ing|e$)|abnahme|(pre|non|vor).?prod)");
     private static final Pattern PILOT = Pattern.compile("pilot|canary|early");
     private static final Pattern CRITICAL = Pattern.compile("(?<![a-z]|non.|nicht.)(critical|kritisch)");
-    private static final Pattern PRODUCTION_WORD =
-            Pattern.compile("(?iu)(pro?d(u(?!ct$|kt$)\\p{L}{2,7})?|live)([-_ ]?[0-9a-d])?");
+    private static final Pattern PRODUCTION_WORD = Pattern.compile(
+            "(?iu)(pro?d(u(?!ct$|kt$)\\p{L}{2,7})?|live|прод\\p{L}*|生[产產].{0,2}|本番.{0,2})([-_ ]?[0-9a-d])?");
     private static final int PRODUCTION = 3;
 
     private PatchGroups() {}

@@ -18,6 +18,7 @@ import io.hotfleet.inventory.table.ForeignDays;
 import io.hotfleet.inventory.table.OrderCells;
 import io.hotfleet.inventory.table.StateCells;
 import io.hotfleet.inventory.table.SystemCells;
+import io.hotfleet.inventory.table.WindowCells;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -219,8 +220,17 @@ final class SetupQuestions {
         // Names of servers and hosts, such as test01 beside app01, have no space before their number.
         boolean besidePilot = cells.stream().anyMatch(cell -> PatchGroups.isPilot(cell) && !HostName.isValid(cell))
                 || cells.stream().anyMatch(cell -> PatchGroups.isPilot(cell) && OrderCells.number(cell) < 0);
-        return besidePilot
-                || (ColumnChoices.namesPatchGroups(words.iterator().next()) && !OrderCells.isHeaded(column.heading()));
+        boolean ofPatching = ColumnChoices.namesPatchGroups(words.iterator().next())
+                || (Headings.key(column.heading()).contains("patch")
+                        && others.stream().allMatch(SetupQuestions::isNumberedWord));
+        return besidePilot || (ofPatching && !OrderCells.isHeaded(column.heading()));
+    }
+
+    /// Such as "Round 2", but not "Week 2", which is part of a schedule.
+    private static boolean isNumberedWord(String cell) {
+        return Character.isLetter(cell.charAt(0))
+                && !WindowCells.SOME_WEEKS.matcher(cell).find()
+                && !WindowCells.DAY.matcher(cell).find();
     }
 
     /// Words for test and production. Where the others are not understood, most servers must be in production.
