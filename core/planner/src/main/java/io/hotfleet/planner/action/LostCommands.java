@@ -1,5 +1,6 @@
 package io.hotfleet.planner.action;
 
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
@@ -82,7 +83,7 @@ record LostCommands(LiveContext in, RolloutId rollout) {
 
     private Marks marked(Node node, Command open, boolean hadSlot) {
         Marks marks = OpenRequest.after(node.marks(), NodeReport.Outcome.FAILED, open)
-                .withoutCommand()
+                .ended(MarkEnd.ANSWER)
                 .with(new Mark.LostCommand(
                         open.action(), in.minute(), node.marks().isSoon(in.minute())));
         if (!node.online()

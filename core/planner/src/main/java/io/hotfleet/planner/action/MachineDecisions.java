@@ -1,5 +1,6 @@
 package io.hotfleet.planner.action;
 
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
@@ -153,11 +154,7 @@ public record MachineDecisions(LiveContext in, UnitReader reader, Rollout rollou
                     .without(ruled(Mark.Ruling.EXCUSED)::replaces);
             marks = spared.contains(node.machine()) ? marks.without(Mark.Kind.UNDONE) : marks;
             for (String kb : kbs) {
-                marks = marks.without(Mark.Kind.REMOVED, kb)
-                        .without(Mark.Kind.RETURNED_WITHOUT, kb)
-                        .without(Mark.Kind.REVERTED, kb)
-                        .without(Mark.Kind.REVERTED_AGAIN, kb)
-                        .without(Mark.Kind.SUPERSEDED, kb);
+                marks = marks.ended(MarkEnd.OFFER, kb);
             }
             // A machine that takes the month's other rollout has no stage in this one.
             boolean forgets = failed.contains(node.machine())

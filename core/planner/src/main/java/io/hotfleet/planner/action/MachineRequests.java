@@ -122,7 +122,7 @@ public record MachineRequests(LiveContext in) {
         List<Integer> cancelled = new ArrayList<>();
         List<Integer> commanded = new ArrayList<>();
         change(machines, (unit, node) -> {
-            OpenRequest open = node.marks().request(request.scope().action());
+            OpenRequest open = RequestEndings.recorded(node.marks(), request.scope().action());
             if (!(open instanceof OpenRequest.Granted) || !open.id().equals(id)) {
                 return node.marks();
             }
@@ -144,7 +144,7 @@ public record MachineRequests(LiveContext in) {
         change(in.state().requested(), (unit, node) -> {
             Marks marks = node.marks();
             for (RequestAction action : RequestAction.values()) {
-                if (marks.request(action) instanceof OpenRequest.Granted open
+                if (RequestEndings.recorded(marks, action) instanceof OpenRequest.Granted open
                         && open.passesFreeze()
                         && open.until() + WORK_MINUTES_MAX > minute) {
                     marks = marks.with(new OpenRequest.Granted(action, open.id(), open.steps(), open.until()));
@@ -220,7 +220,7 @@ public record MachineRequests(LiveContext in) {
         List<RequestStore.Ending> replaced = new ArrayList<>();
         change(List.copyOf(parts.keySet()), (unit, node) -> {
             Part part = Objects.requireNonNull(parts.get(node.machine()));
-            OpenRequest earlier = node.marks().request(action);
+            OpenRequest earlier = RequestEndings.recorded(node.marks(), action);
             if (earlier != null) {
                 replaced.add(new RequestStore.Ending(earlier.id(), part.machine(), RequestState.REPLACED));
             }

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.action;
 
+import org.jspecify.annotations.Nullable;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
@@ -57,11 +58,21 @@ public record RequestEndings(LiveContext in, WorkingSet units) {
 
     /// A requested restart is not tried again once its request has ended, so no later attempt would end its deferrals.
     private static Marks withoutDeferredRestart(Marks marks, Set<String> ended) {
-        OpenRequest restart = marks.request(RequestAction.RESTART);
+        OpenRequest restart = recorded(marks, RequestAction.RESTART);
         Mark.Event deferred = marks.first(Mark.Kind.DEFERRED);
         return restart != null && ended.contains(restart.id()) && deferred != null && deferred.kb() == null
                 ? marks.without(Mark.Kind.DEFERRED).withoutDeferrals()
                 : marks;
+    }
+
+    /// The machine's request of this kind, even if it has expired or was cancelled; null if it has none.
+    static @Nullable OpenRequest recorded(Marks marks, RequestAction action) {
+        for (Mark mark : marks.entries()) {
+            if (mark instanceof OpenRequest request && request.action() == action) {
+                return request;
+            }
+        }
+        return null;
     }
 
     /// Changes the marks of machines under the lock of their nodes, in the store and in the units in hand.

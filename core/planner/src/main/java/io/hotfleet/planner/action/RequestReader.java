@@ -120,7 +120,7 @@ final class RequestReader {
         }
         RequestState state =
                 new RequestEndings(in, units).states(node).getOrDefault(request.id(), RequestState.CANCELLED);
-        OpenRequest open = node.marks().request(request.scope().action());
+        OpenRequest open = RequestEndings.recorded(node.marks(), request.scope().action());
         return part.with(state, open != null && state.isOpen() ? obstacle(open, unit, member) : null);
     }
 

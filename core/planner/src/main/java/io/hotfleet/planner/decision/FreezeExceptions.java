@@ -22,13 +22,8 @@ record FreezeExceptions(UpdateSelector selector, WindowExemptions exemptions) {
     /// The work passes the freezes that begin before this minute; 0 if it passes none.
     long before(UnitSnapshot unit, Work work, long minute) {
         Node node = unit.node(work.member().number());
-        for (Mark mark : node.marks().entries()) {
-            if (mark instanceof OpenRequest.Granted request
-                    && request.passesFreeze()
-                    && minute < request.until()
-                    && request.steps().contains(work.step())) {
-                return Minutes.NEVER;
-            }
+        if (node.marks().passesFreezes(work.step(), minute)) {
+            return Minutes.NEVER;
         }
         Command open = unit.state().open();
         if (!work.others().isEmpty()

@@ -183,7 +183,7 @@ final class OtherWork {
     }
 
     private static boolean isRequested(Node node, Entry update, long minute) {
-        return node.marks().hasRequest() && minute < node.marks().freeUntil(RequestStep.of(update));
+        return node.marks().hasRequest() && node.marks().isRequested(RequestStep.of(update), minute);
     }
 
     private OtherGate.@Nullable Closed check(

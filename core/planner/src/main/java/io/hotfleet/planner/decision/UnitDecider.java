@@ -167,7 +167,7 @@ public final class UnitDecider {
         Work work =
                 exemptions.arePossible() ? works.work(unit, unit.indexOf(open.machine()), minute, open.action()) : null;
         long exempt = work != null && work.step().equals(RequestStep.of(open)) ? exemptions.until(work, minute) : 0;
-        return Math.max(unit.requestedUntil(), exempt);
+        return Math.max(unit.requestedUntil(minute), exempt);
     }
 
     /// The freezes that apply to the unit's open command, if it begins in this minute.

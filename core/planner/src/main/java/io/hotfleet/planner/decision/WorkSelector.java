@@ -93,7 +93,7 @@ final class WorkSelector {
         Offer.Dated has = plan.row(member.product(), node.kb());
         int ring = unit.unit().ring();
         boolean requested =
-                minute < node.marks().freeUntil(new RequestStep(Action.INSTALL, update.kb(), update.restart()))
+                node.marks().isRequested(new RequestStep(Action.INSTALL, update.kb(), update.restart()), minute)
                         || gates.releases(update.offer().rollout(), member.number());
         Obstacle obstacle = clearance.obstacle(ring, member, update.kb(), has == null ? 0 : has.appears(), requested);
         if (obstacle != null || requested) {

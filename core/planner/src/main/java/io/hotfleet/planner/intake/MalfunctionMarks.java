@@ -1,5 +1,6 @@
 package io.hotfleet.planner.intake;
 
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Mark.Kind;
@@ -29,7 +30,7 @@ record MalfunctionMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, Ap
     private Marks withChecks(Marks marks) {
         NodeReport report = applied.report();
         if (applied.answered() != null) {
-            return marks.withChecksPassed();
+            return marks.ended(MarkEnd.PASSED_CHECK);
         }
         if (!report.isUnhealthy()) {
             return marks;
@@ -38,7 +39,7 @@ record MalfunctionMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, Ap
         if (failed == null) {
             // An agent reports only its first problem, and the cluster's come between the post-script and the rest.
             boolean isHidden = marks.has(Kind.CHECK_FAILED) && marks.has(Kind.STILL_FAILING);
-            return isHidden ? marks : marks.withChecksPassed();
+            return isHidden ? marks : marks.ended(MarkEnd.PASSED_CHECK);
         }
         Mark.Event earlier = marks.failedCheck();
         if (earlier != null) {

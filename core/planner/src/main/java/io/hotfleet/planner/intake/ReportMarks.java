@@ -1,5 +1,6 @@
 package io.hotfleet.planner.intake;
 
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
@@ -40,14 +41,14 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
         Marks marks = before.has(Mark.Kind.OUTAGE) && before.has(Mark.Kind.SILENT)
                 ? before.with(new Mark.Event(Mark.Kind.OUTAGE, null, minute, false))
                 : before;
-        return marks.without(Mark.Kind.DOWN).without(Mark.Kind.SILENT).without(Mark.Kind.ABANDONED);
+        return marks.ended(MarkEnd.CONTACT);
     }
 
     Marks after(AppliedReport applied) {
         NodeReport report = applied.report();
         Marks marks = OpenRequest.after(applied.after().marks(), report.outcome(), applied.answered());
         if (applied.answered() != null) {
-            marks = withOthers(applied, applied.answered(), marks.withoutCommand());
+            marks = withOthers(applied, applied.answered(), marks.ended(MarkEnd.ANSWER));
             marks = report.outcome().installs() ? marks.withoutDeferrals() : marks;
         }
         if (report.confirmsWithdrawal()) {
@@ -91,7 +92,7 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
         if (!ReportMeaning.isInCluster(report.state())) {
             return marks;
         }
-        Marks inside = marks.without(Mark.Kind.OUTSIDE_CLUSTER).without(Mark.Kind.PAUSED);
+        Marks inside = marks.ended(MarkEnd.MEMBERSHIP);
         return ReportMeaning.PAUSED.equals(report.state()) ? inside.with(Mark.Kind.PAUSED, null, report.at()) : inside;
     }
 

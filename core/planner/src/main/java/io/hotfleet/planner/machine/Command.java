@@ -90,7 +90,7 @@ public record Command(
             case UNINSTALL -> kb.equals(installed);
             case FIX ->
                 reason == Reason.Due.REQUESTED
-                        ? marks.request(RequestAction.RESTART) != null || marks.has(Mark.Kind.STARTED)
+                        ? marks.awaitsRequestedRestart() || marks.has(Mark.Kind.STARTED)
                         : fix != Node.Fix.DONE;
         };
     }

@@ -1,5 +1,7 @@
 package io.hotfleet.planner.machine;
 
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,79 +34,103 @@ public sealed interface Mark
     /// Whether an earlier mark is dropped when this one is added.
     boolean replaces(Mark earlier);
 
-    enum Kind {
-        STOP_ERROR,
-        POWER_LOSS,
-        UNEXPLAINED_RESTART,
-        /// Somebody removed the update. It is not installed again.
-        REMOVED,
-        /// This cumulative update was removed, so the machine restarts for no older one.
-        UNDONE,
-        /// A command has removed the update. If the machine has it again, something else has brought it back.
-        UNINSTALLED,
-        /// The machine has signed off, and has not been seen since.
-        DOWN,
-        /// The machine has been silent for longer than it may be, even during a restart.
-        SILENT,
-        /// The machine runs, but has reported that it is no active node of its cluster.
-        OUTSIDE_CLUSTER,
-        /// Somebody has paused the node. It keeps its vote, but no role can move to it.
-        PAUSED,
-        /// The machine has reported progress, but no result yet.
-        STARTED,
-        /// A guest has taken the slot for its open command at this time, which was later than the command's.
-        SLOT_TAKEN,
-        /// An operator has accepted that a guest's command is overdue, so its host no longer waits for it.
-        OVERRUN_ACCEPTED,
-        /// The machine gave its last command back.
-        DEFERRED,
-        /// The update source offers a [#SUCCESSOR] in place of the update.
-        SUPERSEDED,
-        SUCCESSOR,
-        /// The update source offers a KB that the catalogue lacked.
-        UNKNOWN_OFFER,
-        /// An operator has given up on an installation from which the machine has not come back.
+    default boolean endsWith(MarkEnd end) {
+        return switch (this) {
+            case Event event -> event.kind().ends.contains(end);
+            case LostCommand lost -> end == MarkEnd.ANSWER;
+            case Deferrals series -> end == MarkEnd.NEXT_UPDATE || end == MarkEnd.REPORT;
+            case NotRemovable refusal -> end == MarkEnd.NEXT_UPDATE;
+            case Unordered arrival -> end == MarkEnd.NEXT_UPDATE;
+            case UnknownBuild build -> end == MarkEnd.REPORT;
+            case ReportOnly mode -> end == MarkEnd.REPORT;
+            case Ruled ruled -> end == MarkEnd.DECISION;
+            case OpenRequest request -> end == MarkEnd.REQUEST;
+            case RequestResult result -> end == MarkEnd.REQUEST;
+            case ClaimTurn turn -> end == MarkEnd.REVIEW;
+            case HostOutage outage -> end == MarkEnd.REVIEW;
+            case AwaitedGuests awaited -> end == MarkEnd.REVIEW;
+        };
+    }
 
-        ABANDONED,
+    enum Kind {
+        STOP_ERROR(MarkEnd.DECISION),
+        POWER_LOSS(MarkEnd.REVIEW, MarkEnd.DECISION),
+        UNEXPLAINED_RESTART(MarkEnd.REVIEW, MarkEnd.DECISION),
+        /// Somebody removed the update. It is not installed again.
+        REMOVED(MarkEnd.ITS_UPDATE, MarkEnd.OFFER),
+        /// This cumulative update was removed, so the machine restarts for no older one.
+        UNDONE(MarkEnd.REPORT, MarkEnd.DECISION),
+        /// A command has removed the update. If the machine has it again, something else has brought it back.
+        UNINSTALLED(MarkEnd.DECISION),
+        /// The machine has signed off, and has not been seen since.
+        DOWN(MarkEnd.CONTACT),
+        /// The machine has been silent for longer than it may be, even during a restart.
+        SILENT(MarkEnd.CONTACT),
+        /// The machine runs, but has reported that it is no active node of its cluster.
+        OUTSIDE_CLUSTER(MarkEnd.MEMBERSHIP, MarkEnd.NO_CLUSTER),
+        /// Somebody has paused the node. It keeps its vote, but no role can move to it.
+        PAUSED(MarkEnd.MEMBERSHIP),
+        /// The machine has reported progress, but no result yet.
+        STARTED(MarkEnd.ANSWER, MarkEnd.COMMAND),
+        /// A guest has taken the slot for its open command at this time, which was later than the command's.
+        SLOT_TAKEN(MarkEnd.ANSWER, MarkEnd.COMMAND),
+        /// An operator has accepted that a guest's command is overdue, so its host no longer waits for it.
+        OVERRUN_ACCEPTED(MarkEnd.ANSWER, MarkEnd.COMMAND),
+        /// The machine gave its last command back.
+        DEFERRED(MarkEnd.ANSWER),
+        /// The update source offers a [#SUCCESSOR] in place of the update.
+        SUPERSEDED(MarkEnd.NEXT_UPDATE, MarkEnd.OFFER),
+        SUCCESSOR(MarkEnd.NEXT_UPDATE),
+        /// The update source offers a KB that the catalogue lacked.
+        UNKNOWN_OFFER(MarkEnd.NEXT_UPDATE),
+        /// An operator has given up on an installation from which the machine has not come back.
+        ABANDONED(MarkEnd.CONTACT),
         /// The machine began to install the update, and stayed away for too long outside an outage.
-        OVERDUE,
+        OVERDUE(MarkEnd.ANSWER, MarkEnd.ITS_UPDATE, MarkEnd.REPORT),
         /// It was [#OVERDUE], and came back without the update. That is not installed again.
-        RETURNED_WITHOUT,
+        RETURNED_WITHOUT(MarkEnd.ITS_UPDATE, MarkEnd.OFFER),
         /// The update counts as [#REMOVED] only because it was gone after the database was restored.
-        FOUND_GONE,
+        FOUND_GONE(MarkEnd.ITS_UPDATE),
         /// An outage has hit the machine. The time is that of its return, once it is back.
-        OUTAGE,
+        OUTAGE(MarkEnd.REVIEW),
         /// A power loss or unexplained restart that an outage explains, or that has lapsed.
-        EXCUSED_RESTART,
+        EXCUSED_RESTART(MarkEnd.NEXT_UPDATE),
         /// The last power loss or unexplained restart was not the first with this update.
-        REPEATED_RESTART,
+        REPEATED_RESTART(MarkEnd.DECISION),
         /// Its own trouble has cost the machine at least half a window since its last update.
-        MISSED_WINDOW,
+        MISSED_WINDOW(MarkEnd.NEXT_UPDATE),
         /// The post-script has been failing since this time, after the update.
-        POST_SCRIPT_FAILED,
+        POST_SCRIPT_FAILED(MarkEnd.PASSED_CHECK),
         /// The same for the health script or the check of clustered roles.
-        CHECK_FAILED,
+        CHECK_FAILED(MarkEnd.PASSED_CHECK),
         /// One of those two has lasted for [Marks#CHECK_MINUTES].
-        STILL_FAILING,
+        STILL_FAILING(MarkEnd.PASSED_CHECK),
         /// At least half of the virtual machines that ran before the host's restart have stayed off.
-        GUESTS_OFF,
+        GUESTS_OFF(MarkEnd.REVIEW, MarkEnd.DECISION),
         /// It is [#OUTSIDE_CLUSTER], and may yet report a restart that explains this.
-        LEAVING_CLUSTER,
+        LEAVING_CLUSTER(MarkEnd.REPORT, MarkEnd.REVIEW, MarkEnd.NO_CLUSTER),
         /// It has lost its Cluster service with the update, and nothing has explained that.
-        LEFT_CLUSTER,
-        LEFT_CLUSTER_AGAIN,
+        LEFT_CLUSTER(MarkEnd.NEXT_UPDATE, MarkEnd.NO_CLUSTER),
+        LEFT_CLUSTER_AGAIN(MarkEnd.DECISION),
         /// It was returned to a snapshot soon after the update.
-        REVERTED,
+        REVERTED(MarkEnd.REPORT, MarkEnd.OFFER),
         /// A round drops this, unless the machine is a pilot. That also becomes [#RETURNED_WITHOUT].
-        REVERTED_AGAIN,
+        REVERTED_AGAIN(MarkEnd.ITS_UPDATE, MarkEnd.OFFER),
         /// Since this time, only holds that let rings continue have kept an update from it.
-        ON_HOLD,
+        ON_HOLD(MarkEnd.REVIEW, MarkEnd.NEXT_UPDATE),
         /// Such holds have ended, and have cost it a window.
-        WINDOW_HELD,
+        WINDOW_HELD(MarkEnd.REVIEW, MarkEnd.NEXT_UPDATE),
         /// An operator has chosen this cumulative update in place of its month's hotpatch.
-        CUMULATIVE_CHOSEN,
+        CUMULATIVE_CHOSEN(MarkEnd.REVIEW),
         /// The same by an expedite, with which the choice ends.
-        CUMULATIVE_EXPEDITED;
+        CUMULATIVE_EXPEDITED(MarkEnd.REVIEW);
+
+        @SuppressWarnings("ImmutableEnumChecker") // It is never changed.
+        private final Set<MarkEnd> ends;
+
+        Kind(MarkEnd end, MarkEnd... others) {
+            this.ends = EnumSet.of(end, others);
+        }
 
         public boolean isCrash() {
             return this == STOP_ERROR || this == POWER_LOSS || this == UNEXPLAINED_RESTART;

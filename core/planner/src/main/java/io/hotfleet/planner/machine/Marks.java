@@ -247,7 +247,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
 
     /// Whether none of the marks can be evidence, a ruling or a reason to lack an update.
     public boolean areRoutine() {
-        return withoutCommand()
+        return ended(MarkEnd.ANSWER)
                 .withoutDeferrals()
                 .without(mark -> mark instanceof Mark.ReportOnly || mark instanceof Mark.Unordered)
                 .without(Kind.UNKNOWN_OFFER)
@@ -295,9 +295,13 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return first(OpenRequest.class) != null;
     }
 
-    public @Nullable OpenRequest request(RequestAction action) {
+    /// Null unless such a request is in force. One that has expired or was cancelled justifies nothing, so only the
+    /// bookkeeping of requests reads it.
+    public OpenRequest.@Nullable Granted request(RequestAction action, long minute) {
         for (int i = 0; i < entries.size(); i++) {
-            if (entries.get(i) instanceof OpenRequest request && request.action() == action) {
+            if (entries.get(i) instanceof OpenRequest.Granted request
+                    && request.action() == action
+                    && minute < request.until()) {
                 return request;
             }
         }
@@ -305,19 +309,52 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
     }
 
     public boolean isRequested(RequestAction action, long minute) {
-        return request(action) instanceof OpenRequest.Granted granted && minute < granted.until();
+        return request(action, minute) != null;
     }
 
-    /// The minute up to which the machine may begin a step outside its window; 0 if no request covers the step.
-    public long freeUntil(RequestStep step) {
+    /// The minute up to which the machine may begin a step outside its window; 0 if no request in force covers it.
+    public long freeUntil(RequestStep step, long minute) {
         long until = 0;
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i) instanceof OpenRequest.Granted request
+                    && minute < request.until()
                     && request.steps().contains(step)) {
                 until = Math.max(until, request.until());
             }
         }
         return until;
+    }
+
+    public boolean isRequested(RequestStep step, long minute) {
+        return freeUntil(step, minute) > 0;
+    }
+
+    public boolean passesFreezes(RequestStep step, long minute) {
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i) instanceof OpenRequest.Granted request
+                    && minute < request.until()
+                    && request.passesFreeze()
+                    && request.steps().contains(step)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Whether the request for the machine's open command was cancelled or fulfilled otherwise. Its expiry does not
+    /// call off a command, because a request limits only when its work may begin.
+    public boolean isCalledOff(Command open) {
+        boolean isRestartUnwanted = open.reason() == Reason.Due.REQUESTED
+                && entries.stream().noneMatch(mark -> mark instanceof OpenRequest.Granted request && request.action() == RequestAction.RESTART);
+        return isRestartUnwanted
+                || entries.stream().anyMatch(mark -> mark instanceof OpenRequest.Cancelled request
+                        && request.action() != RequestAction.RESTART
+                        && request.isCommanded(open, open.machine()));
+    }
+
+    /// Whether a request to restart has not been ended by a restart or a round yet.
+    boolean awaitsRequestedRestart() {
+        return entries.stream().anyMatch(mark -> mark instanceof OpenRequest request && request.action() == RequestAction.RESTART);
     }
 
     /// The first minute after this one in which time alone may change a mark or its meaning; or NEVER.
@@ -462,8 +499,14 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return has(Kind.STILL_FAILING, kb) || (awaited != null && awaited.isMalfunction());
     }
 
-    public Marks withChecksPassed() {
-        return without(Kind.POST_SCRIPT_FAILED).without(Kind.CHECK_FAILED).without(Kind.STILL_FAILING);
+    /// Without the marks that this occurrence ends.
+    public Marks ended(MarkEnd end) {
+        return isEmpty() ? this : without(mark -> mark.endsWith(end));
+    }
+
+    /// The same for the marks that name one update.
+    public Marks ended(MarkEnd end, String kb) {
+        return without(mark -> mark instanceof Event event && kb.equals(event.kb()) && event.endsWith(end));
     }
 
     /// Counts a loss of the Cluster service that has stayed unexplained.
@@ -476,16 +519,6 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return without(Kind.LEAVING_CLUSTER).with(new Event(kind, loss.kb(), loss.at(), loss.soon()));
     }
 
-    /// Forgets how far the machine's last command has come.
-    public Marks withoutCommand() {
-        return without(Kind.STARTED)
-                .without(Kind.SLOT_TAKEN)
-                .without(Kind.OVERRUN_ACCEPTED)
-                .without(Kind.OVERDUE)
-                .without(Kind.DEFERRED)
-                .without(mark -> mark instanceof Mark.LostCommand);
-    }
-
     public Marks withRequestsCancelled() {
         List<Mark> all = new ArrayList<>(entries);
         all.replaceAll(mark -> mark instanceof OpenRequest request ? request.cancelled() : mark);
@@ -494,24 +527,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
 
     /// The machine has another update now, so what its source offered before is out of date.
     public Marks installed(@Nullable String kb, long at) {
-        Marks now = new Marks(at, entries, others)
-                .without(Kind.MISSED_WINDOW)
-                .without(Kind.ON_HOLD)
-                .without(Kind.WINDOW_HELD)
-                .without(Kind.LEFT_CLUSTER)
-                .without(mark -> mark instanceof Mark.NotRemovable || mark instanceof Mark.Unordered)
-                .without(Kind.EXCUSED_RESTART)
-                .withoutDeferrals()
-                .without(Kind.SUPERSEDED)
-                .without(Kind.SUCCESSOR)
-                .without(Kind.UNKNOWN_OFFER);
-        return kb == null
-                ? now
-                : now.without(Kind.REMOVED, kb)
-                        .without(Kind.RETURNED_WITHOUT, kb)
-                        .without(Kind.FOUND_GONE, kb)
-                        .without(Kind.REVERTED_AGAIN, kb)
-                        .without(Kind.OVERDUE, kb)
-                        .without(mark -> mark instanceof Mark.UnknownBuild);
+        Marks now = new Marks(at, entries, others).ended(MarkEnd.NEXT_UPDATE);
+        return kb == null ? now : now.ended(MarkEnd.ITS_UPDATE, kb).without(mark -> mark instanceof Mark.UnknownBuild);
     }
 }

@@ -541,7 +541,7 @@ final class LiveDecisions {
         long issued = unit.state().open().at();
         // A command from outside the window ends with its exemption, without further time to pick it up.
         boolean exempt = span.start() > minute
-                && unit.requestedUntil() == 0
+                && unit.requestedUntil(minute) == 0
                 && windows.at(window, issued).start() > issued;
         return Math.max(
                 Math.max(span.start() <= minute ? span.end() : minute, planner.freeUntil(unit, minute)),

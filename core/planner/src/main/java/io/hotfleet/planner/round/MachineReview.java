@@ -1,5 +1,6 @@
 package io.hotfleet.planner.round;
 
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// - Under the automatic gate, a lone power loss or unexplained restart lapses after a day, and a machine whose own
 ///   trouble lasts to the middle or the end of a window has missed that window. If an expedite frees it from its
 ///   window, an hour takes the window's place.
-/// - A [CumulativeChoice] ends with its cause.
+/// - A [CumulativeChoice] ends with its cause, and the marks of a command end with it even if no answer comes.
 @NullMarked
 record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
     private static final long LAPSE_MINUTES = Duration.ofDays(1).toMinutes();
@@ -67,9 +68,11 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
                                         .cluster()
                                 == null) {
                     // A stopped Cluster service means nothing on a machine that has no cluster.
-                    now = now.without(Mark.Kind.OUTSIDE_CLUSTER)
-                            .without(Mark.Kind.LEAVING_CLUSTER)
-                            .without(Mark.Kind.LEFT_CLUSTER);
+                    now = now.ended(MarkEnd.NO_CLUSTER);
+                }
+                Command open = unit.state().open();
+                if (node.online() && (open == null || open.machine() != node.machine())) {
+                    now = now.ended(MarkEnd.COMMAND);
                 }
                 now = in.policy().hasAutoGate() ? missed(unit, node, obstacle, lapsed(node, now)) : now;
                 changed.put(

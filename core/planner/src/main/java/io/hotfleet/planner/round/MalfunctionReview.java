@@ -1,5 +1,6 @@
 package io.hotfleet.planner.round;
 
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Mark.Kind;
 import io.hotfleet.planner.machine.Marks;
@@ -47,7 +48,7 @@ record MalfunctionReview(LiveContext in, WorkingSet units) {
                         .find(unit.unit().member(node.machine()).name())
                         .isPresent();
         if (!isAtWork && node.online()) {
-            return marks.withChecksPassed();
+            return marks.ended(MarkEnd.PASSED_CHECK);
         }
         return !marks.has(Kind.STILL_FAILING) && failed.at() + Marks.CHECK_MINUTES <= in.minute()
                 ? marks.with(new Mark.Event(Kind.STILL_FAILING, failed.kb(), failed.at(), true))

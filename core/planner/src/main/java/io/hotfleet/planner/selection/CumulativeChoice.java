@@ -34,9 +34,8 @@ public final class CumulativeChoice {
         if (marks.isEmpty() || !node.memory().deniesVbs()) {
             return null;
         }
-        Stream<Regular> requested =
-                marks.request(RequestAction.UPDATE) instanceof OpenRequest.Granted request && minute < request.until()
-                        ? request.steps().stream().flatMap(step -> Stream.ofNullable(monthOf(plan, product, step.kb())))
+        OpenRequest.Granted request = marks.request(RequestAction.UPDATE, minute);
+Stream<Regular> requested = request != null ? request.steps().stream().flatMap(step -> Stream.ofNullable(monthOf(plan, product, step.kb())))
                         : Stream.empty();
         return Stream.concat(requested, Stream.ofNullable(marked(plan, marks, Kind.CUMULATIVE_EXPEDITED, product)))
                 .filter(month -> isDoubtful(plan, node, month))

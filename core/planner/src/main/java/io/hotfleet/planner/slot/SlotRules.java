@@ -197,12 +197,7 @@ record SlotRules(
     /// users are being warned.
     private static Optional<Obstacle> calledOff(UnitSnapshot unit) {
         Command open = unit.state().open();
-        OpenRequest request = unit.node(open.machine()).marks().request(RequestAction.RESTART);
-        boolean isRestartUnwanted = open.reason() == Reason.Due.REQUESTED && !(request instanceof OpenRequest.Granted);
-        boolean isCancelled = Stream.of(RequestAction.UPDATE, RequestAction.UNDO)
-                .map(unit.node(open.machine()).marks()::request)
-                .anyMatch(other -> other instanceof OpenRequest.Cancelled && other.isCommanded(open, open.machine()));
-        return isRestartUnwanted || isCancelled
+        return unit.node(open.machine()).marks().isCalledOff(open)
                 ? Optional.of(new Obstacle(WaitCode.NOT_OFFERED, WaitText.NO_LONGER_REQUESTED.of()))
                 : Optional.empty();
     }

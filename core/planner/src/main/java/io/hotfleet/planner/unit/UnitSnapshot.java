@@ -125,8 +125,8 @@ public record UnitSnapshot(Unit unit, UnitState state, List<Node> nodes, Cluster
     }
 
     /// The minute up to which a request lets the open command begin outside the window; 0 if none does.
-    public long requestedUntil() {
-        return node(state.open().machine()).marks().freeUntil(RequestStep.of(state.open()));
+    public long requestedUntil(long minute) {
+        return node(state.open().machine()).marks().freeUntil(RequestStep.of(state.open()), minute);
     }
 
     /// The soak between its nodes begins no earlier than this minute.

@@ -78,7 +78,7 @@ public record Work(
     }
 
     public boolean isRequested(Node node, long minute) {
-        return node.marks().hasRequest() && minute < node.marks().freeUntil(step());
+        return node.marks().hasRequest() && node.marks().isRequested(step(), minute);
     }
 
     public Reason reason(Node node, long minute) {

@@ -55,7 +55,7 @@ class MarksTest {
                         .without(Mark.Kind.REMOVED, "KB2")
                         .with(OtherLedger.UNKNOWN))
                 .isSameAs(marks);
-        assertThat(Marks.NONE.withoutCommand().withRequestsCancelled()).isSameAs(Marks.NONE);
+        assertThat(Marks.NONE.ended(MarkEnd.ANSWER).withRequestsCancelled()).isSameAs(Marks.NONE);
     }
 
     private static Marks adding(Marks before, Mark.Kind kind, int count) {

@@ -93,6 +93,9 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
             more = result.more();
         }
         Violation.check(!more || roundsMax == 1, "a round that reports more work has made progress");
+        if (!more) {
+            new MarkOracle(fleet.context()).check();
+        }
         return missed;
     }
 
