@@ -1,8 +1,8 @@
 package io.hotfleet.planner.action;
 
-import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;

@@ -1,8 +1,8 @@
 package io.hotfleet.planner.action;
 
-import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Mark;
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -75,8 +75,7 @@ public record MachineDecisions(LiveContext in, UnitReader reader, Rollout rollou
                         count.units(tally -> tally.ring() < rings && tally.openUnits() > 0),
                         (unit, member) -> isAwaited(unit, member)
                                 && unit.held()
-                                        .filter(held ->
-                                                held.code() == WaitCode.NODE_DOWN || held.code() == WaitCode.NEVER_SEEN)
+                                        .filter(held -> held.code().has(WaitCode.Trait.UNREACHABLE))
                                         .isPresent()),
                 Mark.Ruling.EXCUSED);
     }

@@ -122,7 +122,8 @@ public record MachineRequests(LiveContext in) {
         List<Integer> cancelled = new ArrayList<>();
         List<Integer> commanded = new ArrayList<>();
         change(machines, (unit, node) -> {
-            OpenRequest open = RequestEndings.recorded(node.marks(), request.scope().action());
+            OpenRequest open =
+                    RequestEndings.recorded(node.marks(), request.scope().action());
             if (!(open instanceof OpenRequest.Granted) || !open.id().equals(id)) {
                 return node.marks();
             }

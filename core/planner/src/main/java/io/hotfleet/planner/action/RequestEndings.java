@@ -1,6 +1,5 @@
 package io.hotfleet.planner.action;
 
-import org.jspecify.annotations.Nullable;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
@@ -25,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Finds out which [OpenRequest]s of the units in hand have ended, and moves their results to the request's record.
 @NullMarked

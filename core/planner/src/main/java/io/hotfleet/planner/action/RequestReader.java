@@ -37,10 +37,6 @@ import org.jspecify.annotations.Nullable;
 /// Judges some machines as the next round will, to show what a request does and what it waits for. Stores nothing.
 @NullMarked
 final class RequestReader {
-    /// Only a round knows of deferrals, late heartbeats and whose turn it is.
-    private static final Set<WaitCode> FOUND_BY_ROUNDS =
-            Set.of(WaitCode.DEFERRED, WaitCode.HEARTBEAT, WaitCode.RELATED_MACHINE);
-
     private final LiveContext in;
     private final boolean verdictOverdue;
     private final WorkingSet units;
@@ -141,7 +137,7 @@ final class RequestReader {
                 .obstacleTo(request, unit, member, in.minute())
                 .or(() -> Optional.ofNullable(found)
                         .filter(hold -> !isRemedy(request, hold))
-                        .filter(hold -> FOUND_BY_ROUNDS.contains(hold.code())
+                        .filter(hold -> hold.code().has(WaitCode.Trait.FOUND_BY_ROUNDS)
                                 || (request.action() == RequestAction.UPDATE && isAboutFirstMachine(hold))))
                 .orElse(verdictOverdue && request.action() != RequestAction.RESTART ? HealthGate.OVERDUE : null);
     }

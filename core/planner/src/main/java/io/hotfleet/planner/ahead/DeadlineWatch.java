@@ -31,6 +31,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.unit.Unit;
+import io.hotfleet.planner.wait.WaitCode;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
@@ -88,12 +89,14 @@ public final class DeadlineWatch implements VirtualTime.Observer {
                 return new Delay(LateCause.EARLIER_RINGS, rollout.state().message());
             }
             Waiting waiting = unit.waiting();
+            if (waiting.code().has(WaitCode.Trait.TURN)) {
+                return new Delay(LateCause.TURN, null);
+            }
             return switch (waiting.code()) {
                 case WINDOW ->
                     waiting.message().is(WaitText.WINDOW_AWAITED)
                             ? new Delay(LateCause.WINDOW, null)
                             : new Delay(LateCause.HELD, waiting.message());
-                case CLUSTER_SOAK, RELATED_MACHINE, ORDER, SCHEDULER -> new Delay(LateCause.TURN, null);
                 case NODE_REPORT ->
                     unit.held().isEmpty()
                             ? new Delay(LateCause.TURN, null)

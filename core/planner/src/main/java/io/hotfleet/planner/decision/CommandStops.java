@@ -13,7 +13,6 @@ import io.hotfleet.planner.unit.Work;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,14 +26,6 @@ import org.jspecify.annotations.NullMarked;
 /// deferral's pause, and does not get it again before the stop has ended.
 @NullMarked
 public record CommandStops(UnitDecider decider) {
-    /// What holds a rollout for harm, or for a person's consent. A machine that has begun has passed all other waits.
-    private static final Set<WaitCode> HOLDS_OF_ROLLOUT = Set.of(
-            WaitCode.ROLLOUT_HELD,
-            WaitCode.OTHER_ROLLOUT,
-            WaitCode.UNHEALTHY_PEER,
-            WaitCode.SUSPECTED_UPDATE,
-            WaitCode.APPROVAL);
-
     /// Empty if the unit's open command may go on.
     public Optional<Obstacle> of(UnitSnapshot unit, long minute) {
         Command open = unit.state().open();
@@ -68,7 +59,7 @@ public record CommandStops(UnitDecider decider) {
                 // Also if an undo has ended its rollout, and the machine gets back an update that it had before.
                 return Optional.empty();
             }
-            if (HOLDS_OF_ROLLOUT.contains(doubt.code())) {
+            if (doubt.code().has(WaitCode.Trait.STOPS_WORK)) {
                 return Optional.of(doubt);
             }
         }

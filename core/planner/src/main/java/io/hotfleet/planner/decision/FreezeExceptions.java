@@ -5,7 +5,6 @@ import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Command.Action;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Node;
-import io.hotfleet.planner.machine.OpenRequest;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Expedite;

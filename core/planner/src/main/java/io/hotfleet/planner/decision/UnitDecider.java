@@ -275,8 +275,7 @@ public final class UnitDecider {
                     // A request finds the obstacles of its machines itself, except for a trial.
                     boolean isTrial = among == Among.REQUESTED
                             && passes.get(pass) == Pass.OTHERS
-                            && (obstacle.code() == WaitCode.OTHER_UPDATE
-                                    || obstacle.code() == WaitCode.OTHER_UPDATE_FAILED);
+                            && obstacle.code().has(WaitCode.Trait.OTHER_TRIAL);
                     // A host that is held for good must not hide what its peers wait for.
                     held = held == null || isTrial || held.code() == WaitCode.HOST_HELD ? obstacle : held;
                 } else if (work.retryAt(node, minute) > minute) {
@@ -351,8 +350,7 @@ public final class UnitDecider {
         }
         // Another machine's short trial must not hide that this one cannot restart at all.
         Obstacle refusal = shared.doubt() == null ? null : rules.refusal(unit, work.member(), minute);
-        boolean hidesQuorum =
-                refusal != null && (refusal.code() == WaitCode.QUORUM || refusal.code() == WaitCode.HOST_HELD);
+        boolean hidesQuorum = refusal != null && refusal.code().has(WaitCode.Trait.FORBIDS_RESTART);
         return !hidesQuorum && timing.windowTooShort(unit, shared, minute) == null ? shared : work;
     }
 

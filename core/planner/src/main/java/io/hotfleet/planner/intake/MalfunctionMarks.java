@@ -1,9 +1,9 @@
 package io.hotfleet.planner.intake;
 
-import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Mark.Kind;
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;

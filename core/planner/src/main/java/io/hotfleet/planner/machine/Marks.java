@@ -345,16 +345,20 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
     /// call off a command, because a request limits only when its work may begin.
     public boolean isCalledOff(Command open) {
         boolean isRestartUnwanted = open.reason() == Reason.Due.REQUESTED
-                && entries.stream().noneMatch(mark -> mark instanceof OpenRequest.Granted request && request.action() == RequestAction.RESTART);
+                && entries.stream()
+                        .noneMatch(mark -> mark instanceof OpenRequest.Granted request
+                                && request.action() == RequestAction.RESTART);
         return isRestartUnwanted
-                || entries.stream().anyMatch(mark -> mark instanceof OpenRequest.Cancelled request
-                        && request.action() != RequestAction.RESTART
-                        && request.isCommanded(open, open.machine()));
+                || entries.stream()
+                        .anyMatch(mark -> mark instanceof OpenRequest.Cancelled request
+                                && request.action() != RequestAction.RESTART
+                                && request.isCommanded(open, open.machine()));
     }
 
     /// Whether a request to restart has not been ended by a restart or a round yet.
     boolean awaitsRequestedRestart() {
-        return entries.stream().anyMatch(mark -> mark instanceof OpenRequest request && request.action() == RequestAction.RESTART);
+        return entries.stream()
+                .anyMatch(mark -> mark instanceof OpenRequest request && request.action() == RequestAction.RESTART);
     }
 
     /// The first minute after this one in which time alone may change a mark or its meaning; or NEVER.

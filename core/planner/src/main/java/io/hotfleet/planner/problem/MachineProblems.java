@@ -32,11 +32,9 @@ import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -53,26 +51,6 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
 
     private static final long DAY_MINUTES = Duration.ofDays(1).toMinutes();
     private static final long BEHIND_MINUTES = 28 * DAY_MINUTES;
-
-    /// The obstacles that are neither part of an ordinary rollout nor a problem of the whole rollout.
-    private static final Set<WaitCode> LASTING = EnumSet.of(
-            WaitCode.ENTITLEMENT_MISSING,
-            WaitCode.ENTITLEMENT_EXPIRED,
-            WaitCode.ELIGIBILITY_UNKNOWN,
-            WaitCode.INSTALLED_UNKNOWN,
-            WaitCode.TRACK_UNKNOWN,
-            WaitCode.HOTPATCH_MISSING,
-            WaitCode.HOLD,
-            WaitCode.NODE_DOWN,
-            WaitCode.NODE_REPORT,
-            WaitCode.NEVER_SEEN,
-            WaitCode.QUORUM,
-            WaitCode.WINDOW_TOO_SHORT,
-            WaitCode.AGENT_OUTDATED,
-            WaitCode.ORDER_FAILED,
-            WaitCode.UNHEALTHY_PEER,
-            WaitCode.PILOT_MISSING,
-            WaitCode.OTHER_UPDATE_FAILED);
 
     /// @param seen whether it has ever sent a report or a heartbeat
     /// @param obstacle what is or will be in the way of its unit
@@ -412,7 +390,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                     ExposureText.DO_AWAIT_SUCCESSOR.of(),
                     obstacle.message()));
         }
-        return LASTING.contains(code)
+        return code.has(WaitCode.Trait.LASTING)
                 ? Optional.of(own(
                         ProblemKind.BLOCKED,
                         code.name(),

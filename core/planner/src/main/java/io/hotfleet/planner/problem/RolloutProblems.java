@@ -19,7 +19,6 @@ import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,22 +32,6 @@ import org.jspecify.annotations.NullMarked;
 /// Finds the problems of one rollout as a whole.
 @NullMarked
 record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> actions) {
-    /// Holds that somebody caused or has to end. Any other often ends by itself within minutes.
-    private static final Set<WaitCode> DELIBERATE = EnumSet.of(
-            WaitCode.UNHEALTHY,
-            WaitCode.UNHEALTHY_PEER,
-            WaitCode.SUSPECTED_UPDATE,
-            WaitCode.PILOT_MISSING,
-            WaitCode.RETRY,
-            WaitCode.HOLD,
-            WaitCode.FLEET_PAUSED,
-            WaitCode.BLOCKED,
-            WaitCode.ORDER_FAILED,
-            WaitCode.RELEASE_REMOVED,
-            WaitCode.REMOVAL_FAILED,
-            WaitCode.WINDOW_TOO_SHORT,
-            WaitCode.AGENT_OUTDATED);
-
     /// @param lacking how many machines it has yet to update
     List<Problem> all(Set<String> approved, int lacking) {
         List<Problem> found = new ArrayList<>();
@@ -216,7 +199,7 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
 
     private Optional<Problem> held(Waiting waiting) {
         WaitCode code = waiting.code();
-        boolean deliberate = DELIBERATE.contains(code);
+        boolean deliberate = code.has(WaitCode.Trait.DELIBERATE);
         if (code == WaitCode.APPROVAL
                 || (code == WaitCode.FLEET_PAUSED && !isFleetPaused())
                 || !(deliberate || in.minute() - rollout.changed() >= Problems.minutesOf(in, Problems.ORDINARY_WAIT))) {

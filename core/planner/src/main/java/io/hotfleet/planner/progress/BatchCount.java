@@ -44,7 +44,7 @@ public final class BatchCount {
                 && state.open() == null
                 && state.due() > progress.reader().minute();
         boolean delays = now.pending() > 0 && !stuck && !lags(progress);
-        inOrder.set(unit, held == WaitCode.ORDER || held == WaitCode.OTHER_UPDATE);
+        inOrder.set(unit, held != null && held.has(WaitCode.Trait.FOLLOWS_OTHERS));
         if (now == before && delays == awaited.get(unit)) {
             return;
         }

@@ -237,7 +237,7 @@ public final class Exposures {
         Waiting waiting = isOpen
                 ? unit.waiting()
                 : Objects.requireNonNullElse(unit.rollout().waiting(), Waiting.NEXT_ROUND);
-        if (waiting.code() == WaitCode.SUSPECTED_UPDATE || waiting.code() == WaitCode.UNHEALTHY_PEER) {
+        if (waiting.code().has(WaitCode.Trait.HARM)) {
             return ExposureCause.HALTED.because(waiting.message(), offer.rollout());
         }
         if (!isOpen) {

@@ -52,14 +52,8 @@ public record RolloutActions(Rollout rollout, RolloutProgress progress, FleetPla
     /// Its expedite, unless the rollout is held for something that no expedite passes.
     public List<Action> usefulExpedite() {
         boolean isStuck = rollout.state() instanceof RolloutState.Held
-                && Stream.of(
-                                WaitCode.HOTPATCH_MISSING,
-                                WaitCode.HOLD,
-                                WaitCode.BLOCKED,
-                                WaitCode.UNHEALTHY,
-                                WaitCode.SUSPECTED_UPDATE,
-                                WaitCode.FLEET_PAUSED)
-                        .anyMatch(this::waitsFor);
+                && rollout.waiting() != null
+                && rollout.waiting().code().has(WaitCode.Trait.HOLDS_EXPEDITE);
         return isStuck ? List.of() : only(ActionKind.EXPEDITE);
     }
 

@@ -382,10 +382,7 @@ public final class RolloutCount {
 
         boolean held = open.heldUnits() > 0
                 && (open.heldUnits() == open.openUnits() || areOthersSpared(rollout))
-                && waiting.code() != WaitCode.PILOT_AWAITED
-                && waiting.code() != WaitCode.SUSPECTED_UPDATE
-                && waiting.code() != WaitCode.ORDER
-                && waiting.code() != WaitCode.OTHER_UPDATE;
+                && !waiting.code().has(WaitCode.Trait.AWAITS_OUTCOME);
         return new Verdict(waiting, stop, held ? firstOf(waiting.message(), open.heldUnits()) : null);
     }
 

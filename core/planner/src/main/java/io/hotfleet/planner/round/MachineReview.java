@@ -1,12 +1,12 @@
 package io.hotfleet.planner.round;
 
-import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;

@@ -1,8 +1,8 @@
 package io.hotfleet.planner.round;
 
-import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Mark.Kind;
+import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.slot.GuestStarts;

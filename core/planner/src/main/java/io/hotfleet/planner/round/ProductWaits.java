@@ -13,9 +13,7 @@ import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.wait.WaitCode;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -30,17 +28,6 @@ import org.jspecify.annotations.Nullable;
 /// - The wait ends in time for the ring, and for those after it, to get the month's release.
 @NullMarked
 final class ProductWaits {
-    /// Holds that concern all products alike, or that end by themselves within minutes. An overdue
-    /// result is no sign of trouble either, because patch-service itself may have been down.
-    private static final Set<WaitCode> PASSING = EnumSet.of(
-            WaitCode.FLEET_PAUSED,
-            WaitCode.APPROVAL,
-            WaitCode.HEARTBEAT,
-            WaitCode.SLOT,
-            WaitCode.RELATED_MACHINE,
-            WaitCode.WITHDRAWN_COMMAND,
-            WaitCode.NODE_REPORT);
-
     private final UnitReader reader;
     private final RolloutCounts counts;
     private final Policy policy;
@@ -117,7 +104,7 @@ final class ProductWaits {
         WaitCode code = rollout.waiting() == null ? null : rollout.waiting().code();
         boolean held = rollout.state() instanceof RolloutState.Held
                 && code != WaitCode.SUSPECTED_UPDATE
-                && !PASSING.contains(code);
+                && (code == null || !code.has(WaitCode.Trait.PASSING));
         // Whether a suspicion is shown can depend on the commands of the product that waits.
         boolean stuck = held || (rollout.clearance().suspicion() != null && !policy.isPilotRing(ring));
         if (stuck || rollout.state().ended() || !counts.of(rollout).batches().awaitsUnits(ring)) {

@@ -35,8 +35,9 @@ public final class CumulativeChoice {
             return null;
         }
         OpenRequest.Granted request = marks.request(RequestAction.UPDATE, minute);
-Stream<Regular> requested = request != null ? request.steps().stream().flatMap(step -> Stream.ofNullable(monthOf(plan, product, step.kb())))
-                        : Stream.empty();
+        Stream<Regular> requested = request != null
+                ? request.steps().stream().flatMap(step -> Stream.ofNullable(monthOf(plan, product, step.kb())))
+                : Stream.empty();
         return Stream.concat(requested, Stream.ofNullable(marked(plan, marks, Kind.CUMULATIVE_EXPEDITED, product)))
                 .filter(month -> isDoubtful(plan, node, month))
                 .findFirst()

@@ -44,9 +44,17 @@ record MarkOracle(LiveContext in) {
             case CONTACT -> node.online();
             case NO_CLUSTER ->
                 !unit.unit().cluster()
-                        && in.topology().claims().getOrDefault(node.machine(), MachineClaim.NONE).cluster() == null;
-            case NEXT_UPDATE -> node.marks().installedAt() > 0 && setAt(mark) < node.marks().installedAt();
-            case ITS_UPDATE -> mark instanceof Mark.Event event && event.kb() != null && event.kb().equals(node.kb());
+                        && in.topology()
+                                        .claims()
+                                        .getOrDefault(node.machine(), MachineClaim.NONE)
+                                        .cluster()
+                                == null;
+            case NEXT_UPDATE ->
+                node.marks().installedAt() > 0 && setAt(mark) < node.marks().installedAt();
+            case ITS_UPDATE ->
+                mark instanceof Mark.Event event
+                        && event.kb() != null
+                        && event.kb().equals(node.kb());
             // These are occurrences that leave no trace in the state.
             case ANSWER, MEMBERSHIP, PASSED_CHECK, OFFER, REPORT, REVIEW, DECISION -> false;
         };
