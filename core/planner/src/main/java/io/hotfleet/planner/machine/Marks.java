@@ -201,10 +201,15 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return outage != null && outage.wasUp() && outage.isOnTime();
     }
 
-    /// Keeps a power loss or unexplained restart only as the first of a possible series.
-    public Marks excusing(Event restart) {
-        return without(restart::equals)
-                .with(new Event(Kind.EXCUSED_RESTART, restart.kb(), restart.at(), restart.soon()));
+    /// Keeps a power loss or unexplained restart only as the first of a possible series, which the next update ends.
+    ///
+    /// @param kb the update that the machine has now
+    public Marks excusing(Event restart, @Nullable String kb) {
+        Marks rest = without(restart::equals);
+        boolean hasNextUpdate = restart.at() < installedAt && !Objects.equals(restart.kb(), kb);
+        return hasNextUpdate
+                ? rest
+                : rest.with(new Event(Kind.EXCUSED_RESTART, restart.kb(), restart.at(), restart.soon()));
     }
 
     /// -1 if there is no such mark.

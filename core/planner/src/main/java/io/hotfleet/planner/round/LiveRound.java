@@ -122,6 +122,11 @@ final class LiveRound {
                 || backlog
                 || woken;
         RoundResult result = decisions.decide(rollouts, more ? List.of() : swept);
+        if (!result.withdrawn().isEmpty()) {
+            // Their units may now sleep until the next window.
+            new MachineReview(in, rollouts, units).endWithdrawnCommands();
+            new RequestEndings(in, units).settle();
+        }
         liveness.settle(reached);
         if (others) {
             memory.trials().decided(in, units);

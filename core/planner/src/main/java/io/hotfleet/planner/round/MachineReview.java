@@ -60,7 +60,7 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
                 continue;
             }
             for (Node node : unit.nodes()) {
-                Marks now = overdue(unit, node);
+                Marks now = withoutEndedCommand(unit, node, overdue(unit, node));
                 if (!unit.unit().cluster()
                         && in.topology()
                                         .claims()
@@ -69,10 +69,6 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
                                 == null) {
                     // A stopped Cluster service means nothing on a machine that has no cluster.
                     now = now.ended(MarkEnd.NO_CLUSTER);
-                }
-                Command open = unit.state().open();
-                if (node.online() && (open == null || open.machine() != node.machine())) {
-                    now = now.ended(MarkEnd.COMMAND);
                 }
                 now = in.policy().hasAutoGate() ? missed(unit, node, obstacle, lapsed(node, now)) : now;
                 changed.put(
@@ -83,6 +79,21 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
             endIfReturned(unit);
         }
         changed.save();
+    }
+
+    /// For a round that has withdrawn commands after [#run].
+    void endWithdrawnCommands() {
+        MarkChanges changed = new MarkChanges(in, units);
+        for (UnitSnapshot unit : units.snapshots()) {
+            unit.nodes().forEach(node -> changed.put(node, withoutEndedCommand(unit, node, node.marks())));
+        }
+        changed.save();
+    }
+
+    private static Marks withoutEndedCommand(UnitSnapshot unit, Node node, Marks marks) {
+        Command open = unit.state().open();
+        boolean hasCommand = open != null && open.machine() == node.machine();
+        return node.online() && !hasCommand ? marks.ended(MarkEnd.COMMAND) : marks;
     }
 
     private Marks overdue(UnitSnapshot unit, Node node) {
@@ -132,7 +143,7 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         Marks now = marks;
         for (Mark mark : marks.entries()) {
             if (node.online() && lapses(mark, marks) <= in.minute()) {
-                now = now.excusing((Mark.Event) mark);
+                now = now.excusing((Mark.Event) mark, node.kb());
             }
         }
         return now;

@@ -187,7 +187,7 @@ final class Outages {
                     && loss.kind() == Kind.POWER_LOSS
                     && loss.at() >= since
                     && !marks.has(Kind.REPEATED_RESTART, loss.kb())) {
-                now = now.excusing(loss);
+                now = now.excusing(loss, loss.kb());
             }
         }
         return now;

@@ -50,14 +50,19 @@ record MarkOracle(LiveContext in) {
                                         .cluster()
                                 == null;
             case NEXT_UPDATE ->
-                node.marks().installedAt() > 0 && setAt(mark) < node.marks().installedAt();
-            case ITS_UPDATE ->
-                mark instanceof Mark.Event event
-                        && event.kb() != null
-                        && event.kb().equals(node.kb());
+                node.marks().installedAt() > 0
+                        && setAt(mark) < node.marks().installedAt()
+                        && !namesItsUpdate(mark, node);
+            case ITS_UPDATE -> namesItsUpdate(mark, node);
             // These are occurrences that leave no trace in the state.
             case ANSWER, MEMBERSHIP, PASSED_CHECK, OFFER, REPORT, REVIEW, DECISION -> false;
         };
+    }
+
+    private static boolean namesItsUpdate(Mark mark, Node node) {
+        return mark instanceof Mark.Event event
+                && event.kb() != null
+                && event.kb().equals(node.kb());
     }
 
     private boolean isOpen(Mark mark, Command open, Node node) {
