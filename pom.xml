@@ -141,6 +141,8 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Quarkus adds to it -->
     <argLine/>
+    <!-- Options that replace the computer's locale in a module's tests -->
+    <test.locale/>
     <test.heap>512m</test.heap>
     <test.compiler-level>1</test.compiler-level>
     <planner.compiler-level>1</planner.compiler-level>
@@ -671,10 +673,15 @@
             <!-- a module's tests are over before the optimising compiler has paid for itself -->
             <!-- With the default sizes, loading and compiling classes causes full collections; so too in .mvn/jvm.config. -->
             <!-- Huge pages save page faults. Only Linux has the option, and a kernel may have them switched off. -->
-            <argLine>@{argLine} -Xmx${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler-level} ${test.compiler-limits} -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:SweeperThreshold=80 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Djunit.jupiter.execution.timeout.default=${test.timeout} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</argLine>
+            <!-- A unit test formats numbers as the programs do after ProgramLocale.apply(). -->
+            <argLine>@{argLine} -Xmx${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler-level} ${test.compiler-limits} -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:SweeperThreshold=80 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off ${test.locale} -Duser.language.format=en -Duser.country.format= -Djunit.jupiter.execution.timeout.default=${test.timeout} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</argLine>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <maven.home>${maven.home}</maven.home>
+              <!-- by default a folder in /tmp, which belongs to the first user who runs the tests -->
+              <ot.epg.working-dir>${user.home}/.cache/hotfleet-tests/embedded-pg</ot.epg.working-dir>
+              <!-- how long REST Assured waits for a response; a busy host can exceed the default of 30 seconds -->
+              <quarkus.http.test-timeout>5M</quarkus.http.test-timeout>
               <!-- no test waits for half an hour, the server's default -->
               <quarkus.http.idle-timeout>2M</quarkus.http.idle-timeout>
             </systemPropertyVariables>

@@ -14,6 +14,8 @@
     <skipTests>${tests.skip}</skipTests>
     <surefire.includes>${services.includes}</surefire.includes>
     <surefire.excludes>${services.excludes}</surefire.excludes>
+    <!-- One service is always tested as on a German computer: ComputerLocaleTest -->
+    <test.locale>-Duser.language=de -Duser.country=DE</test.locale>
   </properties>
 
   <dependencies>

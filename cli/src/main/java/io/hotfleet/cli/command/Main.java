@@ -1,5 +1,6 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.domain.message.ProgramLocale;
 import io.hotfleet.proxy.EnvironmentProxy;
 import io.hotfleet.stack.terminal.Messages;
 import io.hotfleet.stack.terminal.WindowsConsole;
@@ -9,6 +10,7 @@ final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        ProgramLocale.apply();
         WindowsConsole.install();
         OldGeneration.watch();
         int exitCode = run(args);

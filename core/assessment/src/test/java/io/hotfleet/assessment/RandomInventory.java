@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -135,9 +136,9 @@ final class RandomInventory {
                         random.nextInt(4) == 0 ? "Disconnected" : "Connected",
                         1 + random.nextInt(28),
                         edition,
-                        edition.toLowerCase(),
+                        edition.toLowerCase(Locale.ROOT),
                         revision,
-                        name.toLowerCase(),
+                        name.toLowerCase(Locale.ROOT),
                         name,
                         optIn,
                         optIn ? "Enabled" : "Disabled");

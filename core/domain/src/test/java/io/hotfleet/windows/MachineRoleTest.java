@@ -2,6 +2,7 @@ package io.hotfleet.windows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +33,8 @@ class MachineRoleTest {
     @ValueSource(strings = {"wsuss", "hyper", "Line_of business"})
     void aRoleThatNobodyKnowsStaysWhatItIs(String told) {
         assertThat(MachineRole.isKnown(told)).isFalse();
-        assertThat(MachineRole.named(told)).isEqualTo(told.toLowerCase().replaceAll("[_ ]", "-"));
+        assertThat(MachineRole.named(told))
+                .isEqualTo(told.toLowerCase(Locale.ROOT).replaceAll("[_ ]", "-"));
     }
 
     @ParameterizedTest

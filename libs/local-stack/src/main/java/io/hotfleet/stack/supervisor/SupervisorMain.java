@@ -1,5 +1,6 @@
 package io.hotfleet.stack.supervisor;
 
+import io.hotfleet.domain.message.ProgramLocale;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.terminal.Messages;
@@ -12,6 +13,7 @@ final class SupervisorMain {
     private SupervisorMain() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
+        ProgramLocale.apply();
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         int exitCode = 0;
         try {

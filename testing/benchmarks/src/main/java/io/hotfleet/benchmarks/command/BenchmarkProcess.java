@@ -196,6 +196,7 @@ final class BenchmarkProcess {
         }
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-Duser.language=en", "-Duser.country="));
         command.addAll(launch.options());
         command.add("-cp");
         command.add(jar + File.pathSeparator + benchmarks.resolve("lib").resolve("*"));

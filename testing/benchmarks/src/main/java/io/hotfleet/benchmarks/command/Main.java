@@ -1,5 +1,6 @@
 package io.hotfleet.benchmarks.command;
 
+import io.hotfleet.domain.message.ProgramLocale;
 import io.hotfleet.stack.terminal.CommandLines;
 import org.jspecify.annotations.NullMarked;
 
@@ -9,6 +10,7 @@ final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        ProgramLocale.apply();
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         System.exit(CommandLines.ofTool(new BenchCommand()).execute(args));
     }
