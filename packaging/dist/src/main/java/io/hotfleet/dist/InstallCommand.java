@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,13 +30,14 @@ final class InstallCommand implements Callable<Integer> {
             .toList();
 
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "default: /usr/local for root, otherwise ~/.local")
-    private Path prefix = defaultPrefix();
+    private @Nullable Path chosenPrefix;
 
     @Option(names = "--native", description = "install the services as native executables; needs a GraalVM")
     private boolean executables;
 
     @Override
     public Integer call() {
+        Path prefix = chosenPrefix == null ? defaultPrefix() : chosenPrefix;
         try {
             // The shell does not expand the tilde of --prefix=~/folder.
             Path named = prefix.startsWith("~")

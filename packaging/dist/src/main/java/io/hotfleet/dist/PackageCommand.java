@@ -36,7 +36,7 @@ final class PackageCommand implements Callable<Integer> {
             names = "--linker-jdk",
             paramLabel = "FOLDER",
             description = "a Linux JDK of the Windows JDK's major version (default: the running one)")
-    private Path linkerJdk = Runtimes.RUNNING_JDK;
+    private @Nullable Path linkerJdk;
 
     @Option(names = "--native", description = "package the services as native executables; needs a GraalVM")
     private boolean executables;
@@ -56,7 +56,8 @@ final class PackageCommand implements Callable<Integer> {
 
         // Whatever can be refused comes before the earlier packages are deleted.
         String bill = billOfMaterials();
-        FileTree windows = windowsJdk == null ? null : contents.windows(runtimes.windows(windowsJdk, linkerJdk));
+        Path linker = linkerJdk == null ? Runtimes.RUNNING_JDK : linkerJdk;
+        FileTree windows = windowsJdk == null ? null : contents.windows(runtimes.windows(windowsJdk, linker));
         FileTree linux = contents.linux(runtimes.linux(), executables);
         String manifest = SingleManifest.of(checkout.resolve("k8s"));
         Folders.delete(output);
