@@ -70,7 +70,7 @@ class TestScriptsTest {
                 .endsWith("""
                         Skipped stages and parts:
                           cluster: no cluster: set HOTFLEET_TEST_KUBECONFIG
-                          system lint exhaustive packages systemd wine keycloak directory scenarios failover native long: not requested; .ci/run release runs every stage
+                          system lint exhaustive newcomer packages systemd wine keycloak directory scenarios failover native long: not requested; .ci/run release runs every stage
 
                         1 passed, 0 failed, 0 skipped
                         """);
