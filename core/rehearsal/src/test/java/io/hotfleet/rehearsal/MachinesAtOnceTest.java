@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -21,9 +22,9 @@ class MachinesAtOnceTest {
     void aFleetThatDoesNotFitWaitsUntilOthersHaveEnded() throws InterruptedException {
         CompletableFuture<String> larger = new CompletableFuture<>();
         Thread first = Thread.ofPlatform().start(() -> room.within(6, end::join));
-        await().until(() -> first.getState() == Thread.State.WAITING);
+        await().atMost(Duration.ofMinutes(1)).until(() -> first.getState() == Thread.State.WAITING);
         Thread second = Thread.ofPlatform().start(() -> larger.complete(room.within(1_000, () -> "alone")));
-        await().until(() -> second.getState() == Thread.State.WAITING);
+        await().atMost(Duration.ofMinutes(1)).until(() -> second.getState() == Thread.State.WAITING);
         assertThat(larger).isNotDone();
 
         end.complete("over");

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -30,15 +31,22 @@ import org.jspecify.annotations.Nullable;
 final class ProviderKeysClient implements SimpleGet {
     static final int BYTES_MAX = 512 * 1024;
     private static final int REDIRECTS_MAX = 3;
-    private static final long TIMEOUT_MS = 2L * TokenIssuer.ANSWER_MAX_MS;
+    private static final Duration TIMEOUT = Duration.ofMillis(2L * TokenIssuer.ANSWER_MAX_MS);
 
     private final Map<String, String> environment;
+    private final Duration timeout;
     private final AtomicBoolean failing = new AtomicBoolean();
     private @Nullable HttpClient client;
 
     ProviderKeysClient(Map<String, String> environment) {
+        this(environment, TIMEOUT);
+    }
+
+    /// @param timeout for a whole fetch, with its redirects
+    ProviderKeysClient(Map<String, String> environment, Duration timeout) {
         EnvironmentProxy.allowBasicAuthentication();
         this.environment = environment;
+        this.timeout = timeout;
     }
 
     /// Only the first of a series of failures is logged, because any caller can trigger a fetch.
@@ -58,7 +66,7 @@ final class ProviderKeysClient implements SimpleGet {
     }
 
     private SimpleResponse follow(String address) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             URI target = URI.create(address);
             for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
@@ -96,7 +104,7 @@ final class ProviderKeysClient implements SimpleGet {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
         } catch (TimeoutException e) {
-            throw new IOException("no complete response within " + TIMEOUT_MS + " ms", e);
+            throw new IOException("no complete response within " + timeout.toMillis() + " ms", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();

@@ -10,6 +10,7 @@ import io.hotfleet.proxy.ProxyRefused;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
 import org.jose4j.http.SimpleResponse;
 import org.junit.jupiter.api.AfterEach;
@@ -46,7 +47,7 @@ class ProviderKeysClientTest {
 
     @Test
     void keysAndRedirectsGoThroughTheProxy() throws IOException {
-        SimpleResponse response = new ProviderKeysClient(proxy.environment()).get(BEHIND_PROXY + "/moved");
+        SimpleResponse response = patientClient(proxy.environment()).get(BEHIND_PROXY + "/moved");
 
         assertThat(response.getBody()).isEqualTo(KEYS);
         assertThat(response.getHeaderValues("cache-control")).containsExactly("max-age=60");
@@ -55,14 +56,14 @@ class ProviderKeysClientTest {
 
     @Test
     void wrongProxyPasswordIsReported() {
-        ProviderKeysClient client = new ProviderKeysClient(proxy.environment("wrong"));
+        ProviderKeysClient client = patientClient(proxy.environment("wrong"));
 
         assertThatThrownBy(() -> client.get(BEHIND_PROXY + "/keys")).isInstanceOf(ProxyRefused.class);
     }
 
     @Test
     void malformedProxyFailsTheFetchButNotTheStart() {
-        ProviderKeysClient client = new ProviderKeysClient(Map.of("HTTP_PROXY", "socks5://" + proxy.address()));
+        ProviderKeysClient client = patientClient(Map.of("HTTP_PROXY", "socks5://" + proxy.address()));
 
         assertThatThrownBy(() -> client.get("http://127.0.0.1:" + port() + "/keys"))
                 .isInstanceOf(IOException.class)
@@ -72,9 +73,14 @@ class ProviderKeysClientTest {
     @ParameterizedTest
     @CsvSource({"/loop, more than 3 redirects", "/scheme, another scheme", "/broken, HTTP 500", "/large, exceeds"})
     void unusableResponseIsAnIoFailure(String path, String reason) {
-        assertThatThrownBy(() -> new ProviderKeysClient(Map.of()).get("http://127.0.0.1:" + port() + path))
+        assertThatThrownBy(() -> patientClient(Map.of()).get("http://127.0.0.1:" + port() + path))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(reason);
+    }
+
+    /// None of these tests is about the time limit, which a busy host can exceed.
+    private static ProviderKeysClient patientClient(Map<String, String> environment) {
+        return new ProviderKeysClient(environment, Duration.ofMinutes(5));
     }
 
     private int port() {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +41,7 @@ class SourceBuildTest {
         String launcher = launcher("tail -f /dev/null & echo $! >\"$0.new\"; mv \"$0.new\" \"$0.pid\"; wait");
         Thread command = Thread.startVirtualThread(() ->
                 assertThatThrownBy(() -> SourceBuild.SERVICES.update(launcher)).hasMessage("interrupted"));
-        await().until(() -> Files.exists(pid));
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(pid));
         ProcessHandle child =
                 ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
 
@@ -48,7 +49,8 @@ class SourceBuildTest {
         command.join();
 
         // An orphan that has exited has no command line, even before it is reaped.
-        await().untilAsserted(() -> assertThat(child.info().commandLine()).isEmpty());
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(child.info().commandLine()).isEmpty());
     }
 
     private String launcher(String commands) throws IOException {

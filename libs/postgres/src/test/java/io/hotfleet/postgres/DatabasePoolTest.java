@@ -104,7 +104,10 @@ class DatabasePoolTest {
         AtomicBoolean ended = new AtomicBoolean();
         Thread.startVirtualThread(() -> database.inTransaction(_ -> {
             begun.countDown();
-            Awaitility.await().pollInSameThread().until(() -> stopping.getState() == Thread.State.TIMED_WAITING);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .pollInSameThread()
+                    .until(() -> stopping.getState() == Thread.State.TIMED_WAITING);
             return ended.getAndSet(true);
         }));
         begun.await();
@@ -143,7 +146,7 @@ class DatabasePoolTest {
     }
 
     private static EmbeddedPostgres.Builder server() {
-        return EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(1));
+        return EmbeddedPostgres.builder().setLocaleConfig("locale", "C").setPGStartupWait(Duration.ofMinutes(1));
     }
 
     private int backend() {

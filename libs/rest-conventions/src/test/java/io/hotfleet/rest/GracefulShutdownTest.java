@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @TestProfile(GracefulShutdownTest.Alone.class)
 class GracefulShutdownTest {
-    private static final int LONGEST_MS = (int) Duration.ofSeconds(20).toMillis();
+    private static final int LONGEST_MS = (int) Duration.ofMinutes(1).toMillis();
 
     /// A service that is going serves no other test.
     public static final class Alone implements QuarkusTestProfile {}

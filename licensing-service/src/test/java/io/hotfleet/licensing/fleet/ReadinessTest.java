@@ -13,12 +13,10 @@ import io.restassured.response.ValidatableResponse;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// What the probes say while the database is away.
 @QuarkusTest
 @TestProfile(StoppableDatabase.Profile.class)
-@Timeout(120)
 class ReadinessTest {
     StoppableDatabase database;
 

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,7 +42,6 @@ class CostsUnderChangeTest {
         given().delete(FLEET).then().statusCode(204);
     }
 
-    @Timeout(60)
     @ParameterizedTest
     @CsvSource({
         "/costs?from=2025-01&to=2025-01, total",

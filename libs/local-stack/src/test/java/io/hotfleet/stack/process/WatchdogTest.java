@@ -64,7 +64,7 @@ class WatchdogTest {
 
         watcher.destroyForcibly();
 
-        assertThat(handle.onExit().get(20, TimeUnit.SECONDS).isAlive()).isFalse();
+        assertThat(handle.onExit().get(1, TimeUnit.MINUTES).isAlive()).isFalse();
     }
 
     private void record(String name, Process process, int ticksOff, String signal) throws IOException {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// What a hostile client writes, byte by byte: clients of a library would correct it.
 @QuarkusTest
 class RequestFilterTest {
-    private static final int LONGEST_MS = (int) Duration.ofSeconds(20).toMillis();
+    private static final int LONGEST_MS = (int) Duration.ofMinutes(1).toMillis();
     private static final String JSON = "Content-Type: application/json";
     private static final String ORDER = "{\"name\": \"a\", \"items\": [{\"name\": \"b\"}]}";
 

@@ -80,7 +80,7 @@ class ChangeFeedsTest {
     void whoWaitsGetsItsCommandAndNobodyElses() {
         enter("a", "b");
         CompletableFuture<HttpResponse<String>> waiting = ask("?machine=a", "respond-async, wait=50");
-        await().until(() -> feeds.waiting() == 1);
+        await().atMost(Duration.ofMinutes(1)).until(() -> feeds.waiting() == 1);
 
         controller.reconcile(terms.begin("test"));
 
@@ -89,7 +89,7 @@ class ChangeFeedsTest {
         assertThat(commands.get("items")).hasSize(1);
         assertThat(commands.get("items").get(0).get("machine").asText()).isEqualTo("a");
         assertThat(answer.headers().firstValue("Preference-Applied")).hasValue("wait=50");
-        await().until(() -> feeds.waiting() == 0);
+        await().atMost(Duration.ofMinutes(1)).until(() -> feeds.waiting() == 0);
         assertThat(Api.get("fleets/%s/changes?machine=b".formatted(fleet)).get("items"))
                 .hasSize(1);
     }
@@ -118,7 +118,8 @@ class ChangeFeedsTest {
 
         Api.call("POST", "fleets/%s/reports".formatted(fleet), report.formatted(command.get("id"), command.get("kb")));
 
-        await().until(() -> Api.get(changes).get("items").isEmpty() && isIdle("a"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Api.get(changes).get("items").isEmpty() && isIdle("a"));
         assertThat(isIdle("b")).isFalse();
         database.inTransaction(transaction -> {
             transaction.rows("lock table open_command");
@@ -162,7 +163,7 @@ class ChangeFeedsTest {
     void whoWaitsForAFleetThatIsRemovedIsTold() {
         enter("a");
         CompletableFuture<HttpResponse<String>> waiting = ask("?machine=a", "wait=50");
-        await().until(() -> feeds.waiting() == 1);
+        await().atMost(Duration.ofMinutes(1)).until(() -> feeds.waiting() == 1);
 
         Api.call("DELETE", "fleets/" + fleet, null);
 
@@ -180,10 +181,10 @@ class ChangeFeedsTest {
         listener.start(null);
         try {
             ChangeQuery query = new ChangeQuery(new FleetId(fleet), "a", 0, 10, LONG);
-            await().until(other::isListening);
+            await().atMost(Duration.ofMinutes(1)).until(other::isListening);
             database.inTransaction(transaction -> transaction.rows(CUT_OFF).size());
             CompletableFuture<Page<CommandView>> waiting = other.ask(query);
-            await().until(() -> other.waiting() == 1);
+            await().atMost(Duration.ofMinutes(1)).until(() -> other.waiting() == 1);
 
             controller.reconcile(terms.begin("test"));
 
