@@ -196,7 +196,8 @@ run_tier() { # arguments of the command
   results=${test_log%.log}.results
   mkdir -p "$logs"
   : >"$test_log"
-  touch "$logs/started"
+  # The reports get their times from the kernel. Under testing/newcomer, touch would use another date.
+  : >"$logs/started"
   printf 'Logs: %s, and target/surefire-reports in each module\n' "${test_log#"$checkout"/}"
   [[ $tier != lint && ${HOTFLEET_TEST_ANALYSIS:-} != 1 ]] || use_analysis
   case $tier in
