@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Every visible sheet with names and facts is read as a file of its own. If there is none, the first sheet with
 /// systems is read, or else the first with names. Of RVTools' workbook only vInfo is read, because its other sheets
-// list disks, hosts and networks.
+/// list disks, hosts and networks.
 @NullMarked
 final class Sheets {
     private final String file;

@@ -189,7 +189,7 @@ class ClaimedClustersTest extends FleetStory {
     }
 
     /// Applies a file with these clusters and stand-alone machines, with `--prune`. Returns the protections that it
-    // loses.
+    /// loses.
     private List<Message> prune(Map<String, List<String>> nodesByCluster, String... standAlone) {
         Map<StatedCluster, String> clusters = new HashMap<>();
         List<FleetDeclaration.Machine> machines = new ArrayList<>();
