@@ -19,8 +19,10 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// A dry run of `apply`, arranged for reading.
+///
+/// @param listed the changes without the dozen facts that an answer about hotpatching sets for an upgraded server
 @NullMarked
-public record ApplyPreview(ApplyResult result) {
+public record ApplyPreview(ApplyResult result, List<Change> listed) {
     private static final Set<DiagnosticCode> LEAVING_OUT = Set.of(
             DiagnosticCode.ROWS_LEFT_OUT,
             DiagnosticCode.NOT_WINDOWS,
@@ -82,7 +84,7 @@ public record ApplyPreview(ApplyResult result) {
 
     /// Without what only records the changes of machines, unless nothing else changes.
     public List<Difference> differences() {
-        List<Difference> all = result.changes().stream()
+        List<Difference> all = listed.stream()
                 .map(change -> new Difference(
                         change.subject() + "_" + change.action(),
                         change,

@@ -4,17 +4,18 @@ import io.hotfleet.console.page.Address;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
-import io.hotfleet.domain.fleet.ColumnQuestion;
-import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.Pace;
+import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.rest.ProblemException;
 import io.vertx.core.buffer.Buffer;
 import jakarta.ws.rs.core.MediaType;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.client.api.ClientMultipartForm;
@@ -22,7 +23,7 @@ import org.jboss.resteasy.reactive.multipart.FileUpload;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The fields of all steps of the guided setup.
+/// The fields of the set-up's two screens.
 @NullMarked
 public final class SetupForm {
 
@@ -32,36 +33,29 @@ public final class SetupForm {
     @RestForm
     public @Nullable String fleet;
 
-    /// The user's choices of columns and rows in earlier steps, and for earlier uploads.
+    /// The user's earlier answers about columns, values and rows, also for earlier uploads.
     @RestForm
     public List<String> kept = List.of();
 
-    /// The mapping that was shown for each column, such as `name=Server`.
-    @RestForm
-    public List<String> found = List.of();
-
-    /// The chosen mapping of each column, which begins with `=` for one that is not read.
-    @RestForm
-    public List<String> column = List.of();
-
-    /// For each question about a column, the choices of its answer, one on each line.
+    /// For each field of the table that the user has changed, its answers, one on each line.
     @RestForm
     public List<String> answer = List.of();
 
-    /// The key of each question that was shown. Leaving it open does not show it again.
+    /// The rows that the user has just chosen to leave out, such as `group=Manual`.
+    @RestForm
+    public List<String> leaveOut = List.of();
+
+    /// The same for those that were left out, and are to stay.
+    @RestForm
+    public List<String> keep = List.of();
+
+    /// The key of each question and guess that was shown. Leaving it as it is does not show it again.
     @RestForm
     public List<String> asked = List.of();
 
     /// Whether each patch group gets a ring, even if that delays servers.
     @RestForm
     public boolean ownRings;
-
-    /// What was shown as left out, such as `group=Manual`.
-    @RestForm
-    public List<String> foundLeftOut = List.of();
-
-    @RestForm
-    public List<String> leaveOut = List.of();
 
     /// The order of the patch groups that was suggested.
     @RestForm
@@ -95,6 +89,14 @@ public final class SetupForm {
     @RestForm
     public @Nullable String hotpatching;
 
+    /// The same for the servers that a later upload adds or upgrades.
+    @RestForm
+    public @Nullable String newHotpatching;
+
+    /// Whether the question about those servers was shown, because an empty field arrives as a missing one.
+    @RestForm
+    public boolean askedHotpatching;
+
     /// Whether an update crashes the servers of a simulated copy.
     @RestForm
     public boolean faulty;
@@ -119,11 +121,11 @@ public final class SetupForm {
     public List<String> keepApart = List.of();
 
     ClientMultipartForm survey() {
-        return uploads(ClientMultipartForm.create(), sent()).attribute("fleet", Objects.toString(fleet, ""), null);
+        return reading().attribute("fleet", Objects.toString(fleet, ""), null);
     }
 
     ClientMultipartForm answers(String name, SetupProposal surveyed, String hotpatchingByDefault) {
-        ClientMultipartForm parts = uploads(ClientMultipartForm.create(), sent())
+        ClientMultipartForm parts = reading()
                 .attribute("fleet", name, null)
                 .attribute("zone", Address.required("/zone", zone), null)
                 .attribute("window", Objects.toString(window, ""), null)
@@ -140,7 +142,7 @@ public final class SetupForm {
         for (String cluster : surveyed.withoutWitness()) {
             String kind = witnessKind(cluster);
             String host = witnessHost(cluster);
-            if (!host.isEmpty() && (kind.isEmpty() || kind.equals("file-share"))) {
+            if (!host.isEmpty() && kind.equals("file-share")) {
                 parts.attribute("witness", cluster + "=//" + host.replaceFirst("^[\\\\/]+", ""), null);
             } else if (!kind.isEmpty()) {
                 parts.attribute("witness", cluster + "=" + kind, null);
@@ -152,12 +154,14 @@ public final class SetupForm {
         return parts;
     }
 
-    ClientMultipartForm apply(String name, SetupProposal proposal, boolean dryRun) {
+    /// @param hotpatchChoices the answers for single servers
+    ClientMultipartForm apply(String name, SetupProposal proposal, List<String> hotpatchChoices, boolean dryRun) {
         ClientMultipartForm parts = proposed(proposal)
                 .attribute("fleet", name, null)
                 .attribute("prune", String.valueOf(prune), null)
                 .attribute("anyTime", String.valueOf(anyTime), null)
                 .attribute("dryRun", String.valueOf(dryRun), null);
+        ChoiceParts.add(parts, hotpatchChoices);
         keepEdits.forEach(id -> parts.attribute("keepEdits", id, null));
         return parts;
     }
@@ -171,32 +175,14 @@ public final class SetupForm {
         return uploads(parts, proposal.mappings());
     }
 
-    /// The value of an [#answer].
-    public String lines(List<String> choices) {
-        return String.join("\n", choices);
-    }
-
-    boolean hasSeen(ColumnQuestion question) {
-        return asked.contains(question.key());
-    }
-
-    /// Without the rows that a question may settle which the user has yet to see.
-    public List<SetupProposal.Omission> omissions(SetupProposal proposal) {
-        boolean asksProducts =
-                proposal.questions().stream().anyMatch(question -> question.no().isEmpty() && !hasSeen(question));
-        return proposal.omissions().stream()
-                .filter(row -> !(asksProducts && row.lacksProduct()))
-                .toList();
+    /// A correction of the table can leave servers without a window, so that this question was never shown.
+    boolean lacksAnswers(SetupProposal surveyed) {
+        return Address.orNull(zone) == null || (surveyed.withoutWindow() > 0 && Address.orNull(window) == null);
     }
 
     /// For a viewer, who gets no preview.
     public List<String> leftOut(SetupProposal answered) {
         return ApplyPreview.leftOut(answered.diagnostics());
-    }
-
-    public int unusableRows(SetupProposal proposal) {
-        return (int)
-                omissions(proposal).stream().filter(row -> row.doubt() != null).count();
     }
 
     public List<String> witnessKinds() {
@@ -206,15 +192,15 @@ public final class SetupForm {
     /// Empty if it is not answered.
     public String witnessKind(String cluster) {
         return witness.stream()
-                .filter(one -> label(one).equals(cluster + "="))
-                .map(SetupForm::heading)
+                .filter(one -> one.startsWith(cluster + "="))
+                .map(one -> one.substring(cluster.length() + 1))
                 .findFirst()
                 .orElse("");
     }
 
     public String witnessHost(String cluster) {
         return witness.stream()
-                .dropWhile(one -> !label(one).equals(cluster + "="))
+                .dropWhile(one -> !one.startsWith(cluster + "="))
                 .skip(1)
                 .findFirst()
                 .filter(next -> !next.contains("="))
@@ -228,6 +214,10 @@ public final class SetupForm {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    public String chosenHotpatching() {
+        return Objects.toString(hotpatching, "");
     }
 
     public String chosenPace() {
@@ -250,65 +240,34 @@ public final class SetupForm {
     /// Only what the user has changed, because two tables may have different headings for one column, and because
     /// everything else is to follow what the fleet remembers.
     public List<String> choices() {
-        List<String> choices = new ArrayList<>(kept);
+        List<String> choices = kept;
         for (String chosen : answer) {
-            // The choices of one answer do not replace each other.
-            chosen.lines().forEach(choice -> choices.removeIf(earlier -> replaces(choice, earlier)));
-            chosen.lines().forEach(choices::add);
+            choices = TableAnswers.with(choices, chosen.lines().toList());
         }
-        List<String> changed =
-                column.stream().filter(chosen -> !found.contains(chosen)).toList();
-        for (String shown : found) {
-            // Notes and instances add to what a column is read as.
-            boolean extended = ColumnUse.in(shown).isEmpty()
-                    && changed.stream()
-                            .anyMatch(chosen ->
-                                    heading(chosen).equals(heading(shown)) && ColumnUse.canCombine(chosen, shown));
-            if (!column.contains(shown) && !label(shown).equals("=") && !extended) {
-                replace(choices, ColumnUse.in(shown).isPresent() ? ColumnUse.IGNORE.of(heading(shown)) : label(shown));
-            }
+        return withRows(choices);
+    }
+
+    /// Apart from the answers above, because there can be thousands.
+    private List<String> withRows(List<String> others) {
+        Set<String> choices = new LinkedHashSet<>(others);
+        for (String entry : leaveOut) {
+            choices.remove(TableChoices.KEEP + entry);
+            choices.add(TableChoices.LEAVE_OUT + entry);
         }
-        changed.stream().filter(chosen -> !label(chosen).equals("=")).forEach(chosen -> replace(choices, chosen));
-        for (String entry :
-                Stream.concat(foundLeftOut.stream(), leaveOut.stream()).toList()) {
-            if (foundLeftOut.contains(entry) != leaveOut.contains(entry)) {
-                choices.removeAll(List.of(TableChoices.LEAVE_OUT + entry, TableChoices.KEEP + entry));
-                choices.add((leaveOut.contains(entry) ? TableChoices.LEAVE_OUT : TableChoices.KEEP) + entry);
-            }
+        for (String entry : keep) {
+            choices.remove(TableChoices.LEAVE_OUT + entry);
+            choices.add(TableChoices.KEEP + entry);
         }
-        return choices;
+        return List.copyOf(choices);
     }
 
-    private static void replace(List<String> choices, String mapping) {
-        choices.removeIf(earlier -> replaces(mapping, earlier));
-        choices.add(mapping);
-    }
-
-    /// A mapping replaces the earlier ones of its column and of its heading.
-    private static boolean replaces(String mapping, String earlier) {
-        boolean repeatable = ColumnUse.in(mapping).isPresent()
-                || List.of(TableChoices.KEEP, TableChoices.LEAVE_OUT).contains(label(mapping));
-        boolean sameHeading = !heading(mapping).isEmpty() && heading(mapping).equals(heading(earlier));
-        return (!repeatable && label(earlier).equals(label(mapping)))
-                || (sameHeading && !ColumnUse.canCombine(mapping, earlier));
-    }
-
-    /// A wrapped heading has a line break in the list of columns, but not in an answer.
-    private static String heading(String mapping) {
-        return mapping.substring(label(mapping).length()).replaceAll("\\s+", " ");
-    }
-
-    /// Such as `name=`.
-    private static String label(String mapping) {
-        return mapping.substring(0, mapping.indexOf('=') + 1);
-    }
-
-    private List<String> sent() {
-        List<String> choices = choices();
-        return choices.isEmpty()
-                ? choices
-                : Stream.concat(choices.stream(), Stream.of(TableChoices.OPTIONAL))
-                        .toList();
+    /// The proposed answers are given, so that the page shows the table as the fleet would read it.
+    private ClientMultipartForm reading() {
+        List<String> choices = new ArrayList<>(choices());
+        if (!choices.isEmpty()) {
+            choices.add(TableChoices.OPTIONAL);
+        }
+        return uploads(ClientMultipartForm.create(), choices).attribute("acceptProposals", "true", null);
     }
 
     private ClientMultipartForm uploads(ClientMultipartForm parts, List<String> mappings) {

@@ -1,5 +1,6 @@
 package io.hotfleet.console.rehearsal;
 
+import io.hotfleet.console.fleet.Inventory;
 import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.Rejection;
@@ -9,8 +10,8 @@ import io.hotfleet.console.session.Viewer;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.SetupProposal;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.rest.ProblemType;
+import io.hotfleet.domain.eligibility.HotpatchAnswer;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.rest.client.CallRefused;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -22,13 +23,17 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The steps from uploaded files to a live fleet: columns, questions, preview. Only tables for a new fleet need the
-/// questions. A viewer takes the same steps, but cannot create the fleet.
+/// The two screens from uploaded files to a live fleet: the table as it was understood, and then the three answers, or
+/// for an existing fleet the preview of its changes. A later upload shows its table only if that has something new. A
+/// viewer gets the same screens, but cannot create the fleet.
 ///
 /// Nothing is stored in between: the browser sends the files and all answers with each step.
 @NullMarked
@@ -36,9 +41,8 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
 class SetupResource {
-    private static final String COLUMNS = "columns";
-    private static final String QUESTIONS = "questions";
-    private static final String PREVIEW = "preview";
+    private static final String START = "start";
+    private static final String TABLE = "table";
     private static final String APPLY = "apply";
 
     /// For a viewer, who creates no fleet and is not asked for a name.
@@ -47,12 +51,14 @@ class SetupResource {
     private final Viewer viewer;
     private final AppliedFiles patch;
     private final Rollouts rollouts;
+    private final Inventory inventory;
     private final NewFleets newFleets;
     private final PracticeFleets practice;
 
     SetupResource(
             @RestClient AppliedFiles patch,
             @RestClient Rollouts rollouts,
+            @RestClient Inventory inventory,
             NewFleets newFleets,
             PracticeFleets practice,
             Viewer viewer) {
@@ -60,79 +66,134 @@ class SetupResource {
         this.practice = practice;
         this.patch = patch;
         this.rollouts = rollouts;
+        this.inventory = inventory;
         this.newFleets = newFleets;
     }
 
-    /// @param proposal what the files contain, before any answer
-    /// @param answered the same with the answers
-    /// @param asks whether the questions are among the steps
+    /// What both screens show.
+    ///
+    /// @param asks whether the questions about the whole fleet apply, which only tables for a new fleet need
+    public record Upload(String fleet, SetupForm form, TableView table, boolean asks) {
+        /// What the files contain, before the answers about the fleet.
+        public SetupProposal proposal() {
+            return table.proposal();
+        }
+
+        /// Whether the first screen has anything to show.
+        public boolean hasTable() {
+            return asks
+                    || !table.sheets().isEmpty()
+                    || !table.questions().isEmpty()
+                    || !proposal().omissions().isEmpty();
+        }
+    }
+
+    /// The servers that a later upload adds or upgrades, and that need an answer about hotpatching.
+    public record NewServers(List<String> names, Optional<HotpatchAnswer> answer) {
+        static final NewServers NONE = new NewServers(List.of(), Optional.empty());
+
+        /// As the form sends it.
+        public String chosen() {
+            return answer.map(one -> one.name().toLowerCase(Locale.ROOT)).orElse("");
+        }
+
+        List<String> choices() {
+            return answer.stream()
+                    .flatMap(one -> names.stream().map(one::choiceFor))
+                    .toList();
+        }
+    }
+
+    /// @param problem why no fleet can be made yet
+    /// @param stopped whether the user wanted to go on, but this screen still needs something
+    record TableStep(Upload upload, @Nullable Message problem, boolean stopped) implements TemplateInstance {}
+
+    /// @param answered the files with the answers about the fleet
     /// @param refused why the files cannot be applied under this name
     /// @param unconfirmed whether the user wanted to apply, but had not confirmed every risk of this preview
-    record Step(
-            String step,
-            String fleet,
-            SetupForm form,
-            SetupProposal proposal,
+    record PreviewStep(
+            Upload upload,
             SetupProposal answered,
-            boolean asks,
             @Nullable ApplyPreview shown,
+            NewServers newServers,
             Rejection refused,
             boolean unconfirmed)
             implements TemplateInstance {}
 
     @POST
-    @Path("{step:columns|questions|preview|apply}")
+    @Path("{step:start|table|preview|apply}")
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     public Response step(@PathParam("step") String step, @BeanParam SetupForm form) {
         SetupProposal found = patch.propose(form.survey());
         String fleet = Objects.toString(
                 Address.orNull(form.fleet), Objects.toString(found.namedFleet(), viewer.operates() ? "" : UNNAMED));
-        boolean asks = found.namedFleet() == null
-                && (fleet.isEmpty()
-                        || !viewer.operates()
-                        || Trouble.unlessMissing(() -> rollouts.fleet(fleet)).isEmpty());
-        boolean hasChoices = !found.columns().isEmpty()
-                || !found.omissions().isEmpty()
-                || !found.questions().isEmpty();
-        if (fleet.isEmpty()
-                || !found.questions().stream().allMatch(form::hasSeen)
-                || (step.equals(COLUMNS) && hasChoices)
-                || found.problem() != null) {
-            return page(new Step(COLUMNS, fleet, form, found, found, asks, null, Rejection.NONE, false));
+        boolean isNew = fleet.isEmpty()
+                || !viewer.operates()
+                || Trouble.unlessMissing(() -> rollouts.fleet(fleet)).isEmpty();
+        Upload upload = new Upload(fleet, form, TableView.of(found), isNew && found.namedFleet() == null);
+        boolean wantsTable = step.equals(TABLE)
+                || (step.equals(START)
+                        && (isNew ? upload.hasTable() : upload.table().hasNews()));
+        if (wantsTable || !isComplete(upload)) {
+            return page(new TableStep(upload, found.problemWords(), !wantsTable && !step.equals(START)));
         }
-        if (asks && (step.equals(COLUMNS) || step.equals(QUESTIONS) || Address.orNull(form.zone) == null)) {
-            return page(new Step(QUESTIONS, fleet, form, found, found, true, null, Rejection.NONE, false));
-        }
-        SetupProposal proposal = asks ? patch.propose(form.answers(fleet, found, "")) : found;
-        if (asks && proposal.problem() != null) {
-            throw new ProblemException(ProblemType.FLEET_INVALID, proposal.problem());
+        SetupProposal proposal = upload.asks() ? patch.propose(form.answers(fleet, found, "")) : found;
+        if (proposal.problem() != null) {
+            return page(new TableStep(upload, proposal.problemWords(), true));
         }
         if (!viewer.operates() && !step.equals(APPLY)) {
-            return page(new Step(PREVIEW, fleet, form, found, proposal, asks, null, Rejection.NONE, false));
+            return page(new PreviewStep(upload, proposal, null, NewServers.NONE, Rejection.NONE, false));
         }
-        ApplyPreview shown;
         try {
-            shown = new ApplyPreview(patch.apply(form.apply(fleet, proposal, true)));
+            return previewOrApply(upload, proposal, step.equals(APPLY));
         } catch (CallRefused e) {
             if (step.equals(APPLY)) {
                 throw e;
             }
-            // The answers need no fleet, and the step has the field for another name.
-            return page(new Step(PREVIEW, fleet, form, found, proposal, asks, null, Rejection.of(e), false));
+            // The answers need no fleet, and the screen has the field for another name.
+            return page(new PreviewStep(upload, proposal, null, NewServers.NONE, Rejection.of(e), false));
         }
-        if (!step.equals(APPLY) || !shown.isConfirmedBy(form.accepted)) {
-            return page(
-                    new Step(PREVIEW, fleet, form, found, proposal, asks, shown, Rejection.NONE, step.equals(APPLY)));
+    }
+
+    private static boolean isComplete(Upload upload) {
+        return !upload.fleet().isEmpty()
+                && upload.proposal().problem() == null
+                && upload.form().asked.containsAll(upload.table().keys())
+                && !(upload.asks() && upload.form().lacksAnswers(upload.proposal()));
+    }
+
+    private Response previewOrApply(Upload upload, SetupProposal proposal, boolean applies) {
+        SetupForm form = upload.form();
+        ApplyResult ofFiles = patch.apply(form.apply(upload.fleet(), proposal, List.of(), true));
+        NewServers newServers = newServers(upload, ofFiles.unanswered(), applies);
+        ApplyResult preview = newServers.choices().isEmpty()
+                ? ofFiles
+                : patch.apply(form.apply(upload.fleet(), proposal, newServers.choices(), true));
+        ApplyPreview shown = new ApplyPreview(preview, ofFiles.changes());
+        if (!applies || !shown.isConfirmedBy(form.accepted)) {
+            return page(new PreviewStep(upload, proposal, shown, newServers, Rejection.NONE, applies));
         }
-        ApplyResult applied = newFleets.withGate(patch.apply(form.apply(fleet, proposal, false)));
-        // New servers need agents, and an answer about hotpatching.
-        boolean grown = applied.created()
-                || (found.namedFleet() == null
-                        && applied.changes().stream()
-                                .anyMatch(change -> change.subject() == Change.Subject.MACHINE
-                                        && change.action() == Change.Action.ADD
-                                        && change.field() == null));
-        return Address.seeOther(grown ? "/fleets/{fleet}/setup" : "/fleets/{fleet}", applied.fleet());
+        ApplyResult applied =
+                newFleets.withGate(patch.apply(form.apply(upload.fleet(), proposal, newServers.choices(), false)));
+        // New servers need agents, and perhaps still an answer about hotpatching.
+        boolean needsSetup = applied.created()
+                || !applied.unanswered().isEmpty()
+                || (proposal.namedFleet() == null && applied.changes().stream().anyMatch(Change::addsMachines));
+        return Address.seeOther(needsSetup ? "/fleets/{fleet}/setup" : "/fleets/{fleet}", applied.fleet());
+    }
+
+    /// The fleet's earlier answer is only ever preselected, and is not applied unless the user has seen it.
+    private NewServers newServers(Upload upload, List<String> names, boolean applies) {
+        if (names.isEmpty()) {
+            return NewServers.NONE;
+        }
+        SetupForm form = upload.form();
+        if (form.askedHotpatching || applies) {
+            return new NewServers(
+                    names,
+                    Optional.ofNullable(Address.orNull(form.newHotpatching)).map(HotpatchAnswer::parse));
+        }
+        return new NewServers(names, EarlierHotpatching.of(inventory, upload.fleet()));
     }
 
     record Trial(String copy) implements TemplateInstance {}
@@ -149,7 +210,7 @@ class SetupResource {
         return new Trial(practice.create(fleet, form.faulty, () -> form.proposed(proposal)));
     }
 
-    private static Response page(Step step) {
+    private static Response page(TemplateInstance step) {
         return Response.ok(step.render()).build();
     }
 }

@@ -41,7 +41,7 @@ class UploadGateTest {
                 "/start",
                 "/start/rehearsal",
                 "/start/download/csv",
-                "/setup/columns",
+                "/setup/table",
                 "/setup/apply",
                 "/administration/fleets/lab/removal",
                 "/sign-in",

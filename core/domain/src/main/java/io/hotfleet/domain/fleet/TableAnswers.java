@@ -99,22 +99,40 @@ public final class TableAnswers {
         return answers.stream().map(TableAnswers::option).collect(Collectors.joining(" "));
     }
 
-    /// The earlier answers without those that the new one contradicts, and then the new one.
-    public static List<String> with(List<String> earlier, String answer) {
-        return Stream.concat(earlier.stream().filter(one -> !replaces(answer, one)), Stream.of(answer))
-                .toList();
+    /// The earlier answers without those that the later ones contradict, and then the later ones, which do not replace
+    /// each other.
+    public static List<String> with(List<String> earlier, List<String> later) {
+        List<String> added = later.stream().map(TableAnswers::stored).toList();
+        Stream<String> others =
+                earlier.stream().filter(one -> added.stream().noneMatch(answer -> replaces(answer, one)));
+        return Stream.concat(others, added.stream()).toList();
     }
 
     private static boolean replaces(String later, String earlier) {
-        if (later.startsWith(VALUE) || earlier.startsWith(VALUE)) {
-            return Names.same(withoutMeaning(later), withoutMeaning(earlier));
-        }
         if (!isAboutColumn(later) || !isAboutColumn(earlier)) {
-            return later.equals(earlier) || (later.startsWith(HEADER) && earlier.startsWith(HEADER));
+            return Names.same(topic(later), topic(earlier));
         }
         boolean sameMeaning = ColumnUse.in(later).isEmpty() && kind(later).equals(kind(earlier));
         boolean sameHeading = !subject(later).isEmpty() && subject(later).equals(subject(earlier));
-        return sameMeaning || sameHeading;
+        return sameMeaning || (sameHeading && !addsTo(later, earlier));
+    }
+
+    /// Whether a column is still read as before, like one of roles whose cells also mention clusters.
+    public static boolean addsTo(String later, String earlier) {
+        boolean describes = Stream.of(later, earlier)
+                .flatMap(answer -> ColumnUse.in(answer).stream())
+                .anyMatch(ColumnUse::onlyDescribes);
+        return !describes && ColumnUse.in(later).isPresent() && ColumnUse.canCombine(later, earlier);
+    }
+
+    /// What an answer is about, in the same words for all the answers that contradict it.
+    private static String topic(String answer) {
+        return switch (kind(answer)) {
+            case HEADER -> HEADER;
+            case VALUE -> TableChoices.KEEP + TableChoices.CELL + subject(withoutMeaning(answer));
+            case TableChoices.LEAVE_OUT -> TableChoices.KEEP + subject(answer);
+            default -> answer;
+        };
     }
 
     /// Whether it gives a column a meaning, or switches one off.
@@ -124,7 +142,7 @@ public final class TableAnswers {
     }
 
     private static String withoutMeaning(String answer) {
-        return answer.substring(0, answer.lastIndexOf('=') + 1);
+        return answer.substring(0, answer.lastIndexOf('='));
     }
 
     private static String kind(String answer) {

@@ -39,7 +39,7 @@ class AnonymousUploadTest {
     @CsvSource({
         "console, POST /administration",
         "console, POST /start",
-        "console, POST /setup/columns",
+        "console, POST /setup/table",
         "patch-service, POST /api/v1/apply",
         "node-simulator, POST /api/v1/checks"
     })

@@ -1,6 +1,5 @@
 package io.hotfleet.system.console;
 
-import static io.hotfleet.system.console.SetupSteps.reach;
 import static io.hotfleet.system.console.SetupSteps.step;
 import static io.hotfleet.system.console.Visitor.follow;
 import static io.hotfleet.system.console.Visitor.press;
@@ -77,7 +76,7 @@ class AnswersInBrowserTest {
     @Test
     void untidyWorkbookInABadMonth(Visitor visitor) {
         SetupSteps.upload(page, "untidy", WORKBOOK);
-        checkFirstScreen("[name=answer]", "#next-question");
+        checkFirstScreen(".sheet tbody tr:nth-child(8)", "#go-on");
 
         String map = practise(visitor, "untidy");
         checkPages(map, 39, name -> assertThat(visitor.barriersInBothLanguages(page, name))
@@ -144,8 +143,7 @@ class AnswersInBrowserTest {
     }
 
     private void preview() {
-        step(page, "questions");
-        reach(page, "[name=hotpatching][value=yes]").check();
+        page.check("[name=hotpatching][value=yes]");
         step(page, "preview");
     }
 

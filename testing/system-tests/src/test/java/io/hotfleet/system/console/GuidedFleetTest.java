@@ -1,6 +1,5 @@
 package io.hotfleet.system.console;
 
-import static io.hotfleet.system.console.SetupSteps.reach;
 import static io.hotfleet.system.console.SetupSteps.step;
 import static io.hotfleet.system.console.Visitor.follow;
 import static io.hotfleet.system.console.Visitor.press;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.SelectOption;
 import io.hotfleet.system.access.Api;
 import io.hotfleet.system.integration.Workflow;
 import io.hotfleet.system.stack.SharedStack;
@@ -41,10 +41,7 @@ class GuidedFleetTest {
         page.navigate("/start");
         page.setInputFiles("[name=files]", FILES.resolve("patching-schedule.xlsx"));
         page.fill("[name=fleet]", "leeds");
-        reach(page, "#omissions");
-        page.locator("#omissions .missing input").all().forEach(Locator::check);
-        step(page, "questions");
-        reach(page, "fieldset:has(output)");
+        SetupSteps.leaveOutUnusableRows(page);
         page.locator("[name=window]").all().forEach(field -> field.fill("Sat 22:00-04:00"));
         step(page, "preview");
         step(page, "apply");
@@ -78,9 +75,11 @@ class GuidedFleetTest {
                                 .findValuesAsText("machine"));
         assertThat(api.get(FLEET).has("paused")).isTrue();
 
-        page.navigate("/start?fleet=leeds");
-        page.setInputFiles("[name=files]", FILES.resolve("later-rows.csv"));
-        step(page, "questions");
+        SetupSteps.uploadAgain(page, "leeds", FILES.resolve("later-rows.csv"));
+        assertThat(page.innerText("#new-servers")).contains("LDSTSTAPP05");
+        assertThat(page.isChecked("#newHotpatching-yes")).isTrue();
+        page.check("#newHotpatching-later");
+        SetupSteps.awaitStep(page);
         step(page, "apply");
         page.waitForURL("**/fleets/leeds/setup");
 
@@ -116,10 +115,10 @@ class GuidedFleetTest {
         page.navigate("/start");
         page.setInputFiles("[name=files]", table);
         page.fill("[name=fleet]", "checklist");
-        assertThat(page.innerText("#column-questions")).contains("Azure Edition", "n1, n2");
-        assertThat(reach(page, "#omissions label").innerText()).contains("Status: Retired", "gone");
+        assertThat(page.textContent("#tables")).contains("Azure Edition", "n1, n2");
+        assertThat(page.textContent("#omissions label")).contains("Status: Retired", "gone");
 
-        Stream.of("questions", "preview", "apply").forEach(next -> step(page, next));
+        Stream.of("preview", "apply").forEach(next -> step(page, next));
         page.waitForURL("**/fleets/checklist/setup");
         assertThat(missing(page)).containsExactly("agents", "witnesses", "recipient", "imports", "resume");
 
@@ -142,14 +141,15 @@ class GuidedFleetTest {
     void previewsAreShortAndNameNoOption(Visitor visitor) {
         Page page = visitor.signedIn("operator", new NewContextOptions().setTimezoneId("Europe/Berlin"));
         SetupSteps.upload(page, "corp", FILES.resolve("estate.xlsx"));
-        reach(page, "[name=answer]:has([value='witness=Quorum'])").selectOption("");
-        step(page, "questions");
-        reach(page, "[name=window]").fill("Sat 22:00-04:00");
-        reach(page, "#witnesses input").fill("FS01");
-        reach(page, "[name=hotpatching][value=yes]").check();
+        SetupSteps.correct(page, () -> SetupSteps.meaning(page, "Quorum").selectOption("ignore=Quorum"));
+        page.fill("[name=window]", "Sat 22:00-04:00");
+        Locator witness = page.locator(".witness").last();
+        witness.locator("select").selectOption(new SelectOption().setLabel("file share"));
+        witness.locator("input").fill("FS01");
+        page.check("[name=hotpatching][value=yes]");
         step(page, "preview");
         SetupSteps.answers(page);
-        assertThat(page.innerText("#confirm")).contains("MES01", "OLDFAX", "MON01", "Quorum");
+        assertThat(page.innerText("#confirm")).contains("MES01", "OLDFAX", "MON01");
         assertThat(page.innerHTML("#step")
                         .replaceAll("<code>hotfleet .*?</code>", "")
                         .lines())
@@ -157,7 +157,7 @@ class GuidedFleetTest {
         assertThat(page.innerText(".nights")).doesNotContain("Wave-2");
         page.check("[name=keepApart][value=api]");
         SetupSteps.awaitStep(page);
-        Stream.of("questions", "preview").forEach(next -> step(page, next));
+        Stream.of("table", "preview").forEach(next -> step(page, next));
         assertThat(page.isChecked("[name=keepApart][value=api]"))
                 .as("after going back")
                 .isTrue();
@@ -167,14 +167,8 @@ class GuidedFleetTest {
         assertThat(page.innerText("#witnesses")).contains("HVCL01");
         assertThat(api.get("fleets/corp/groups").toString()).contains("AZ-API01");
 
-        page.navigate("/start?fleet=corp");
-        page.setInputFiles("[name=files]", FILES.resolve("estate.xlsx"));
-        Stream.of("questions", "apply").forEach(next -> step(page, next));
-        page.waitForURL("**/fleets/corp");
-
-        page.navigate("/start?fleet=corp");
-        page.setInputFiles("[name=files]", FILES.resolve("estate-newer.xlsx"));
-        step(page, "questions");
+        assertThat(SetupSteps.uploadAgain(page, "corp", FILES.resolve("estate-newer.xlsx")))
+                .isEqualTo("preview");
         String preview = page.innerText("#step");
 
         assertThat(visitor.barriers(page, "corp-newer")).isEmpty();

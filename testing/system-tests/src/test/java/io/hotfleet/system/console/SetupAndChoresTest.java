@@ -1,6 +1,5 @@
 package io.hotfleet.system.console;
 
-import static io.hotfleet.system.console.SetupSteps.reach;
 import static io.hotfleet.system.console.SetupSteps.step;
 import static io.hotfleet.system.console.SetupSteps.upload;
 import static io.hotfleet.system.console.Visitor.confirm;
@@ -54,14 +53,10 @@ class SetupAndChoresTest {
         Page page = visitor.signedIn(
                 "operator", new NewContextOptions().setLocale(locale).setTimezoneId(zone));
         upload(page, fleet, WORKBOOK);
-        assertThat(page.inputValue("#columns label:has(b:text-is('Patch group')) select"))
-                .isEqualTo("ring=Patch group");
-        assertThat(visitor.barriers(page, fleet + "-columns")).isEmpty();
-        step(page, "questions");
-        reach(page, "fieldset:has(output)");
-        page.locator("output:has-text('" + zone + "')").first().waitFor();
-        assertThat(visitor.barriers(page, fleet + "-questions")).isEmpty();
-        reach(page, "[name=approval]").check();
+        assertThat(SetupSteps.meaning(page, "Patch group").inputValue()).isEqualTo("ring=Patch group");
+        assertThat(page.inputValue("[name=zone]")).isEqualTo(zone);
+        assertThat(visitor.barriers(page, fleet + "-table")).isEmpty();
+        page.check("[name=approval]");
         step(page, "preview");
         SetupSteps.answers(page);
         assertThat(page.textContent("#confirm .next")).contains(zone, "AD1", "AD4");
@@ -124,7 +119,6 @@ class SetupAndChoresTest {
 
         follow(page, "Apply fleet files");
         page.setInputFiles("[name=files]", WORKBOOK);
-        step(page, "questions");
         assertThat(page.innerText("#risks"))
                 .contains("were retired, and come back: SHOP3", "Maintenance window (DBCL, SHOP1)");
         assertThat(visitor.barriers(page, "risks")).isEmpty();
@@ -160,11 +154,12 @@ class SetupAndChoresTest {
                 .doesNotContain("Do-not-patch");
         Page page = visitor.signedIn("operator", new NewContextOptions().setLocale("de-DE"));
         upload(page, "exempt", table);
-        assertThat(page.isChecked("[name=leaveOut][value='group=Do not patch']"))
-                .isTrue();
+        assertThat(page.innerText(".sheet .LEFT_OUT")).contains("erp");
+        page.click("#show-omissions");
         assertThat(visitor.barriers(page, "omissions")).isEmpty();
-        reach(page, "[name=leaveOut]").uncheck();
-        step(page, "questions");
+        page.uncheck("#omissions [value='group=Do not patch']");
+        SetupSteps.correct(page, () -> press(page, "Fertig"));
+        assertThat(page.locator(".sheet .LEFT_OUT").count()).isZero();
         assertThat(page.textContent("#step")).contains("3. Mittwoch 22:00-04:00", "Do not patch (1");
         step(page, "preview");
         step(page, "apply");
@@ -197,8 +192,7 @@ class SetupAndChoresTest {
                 "Server,OS,Maintenance window\nt1,Windows Server 2019 Standard,Sat 22:00-04:00\n" + unusable);
         Page page = visitor.signedIn("operator", new NewContextOptions());
         upload(page, "unusable", table);
-        reach(page, "#leave-out-all").click();
-        step(page, "questions");
+        SetupSteps.leaveOutUnusableRows(page);
         step(page, "preview");
         step(page, "apply");
         page.waitForURL("**/fleets/*/setup");
@@ -209,7 +203,8 @@ class SetupAndChoresTest {
     }
 
     @Test
-    void questionsAboutColumnsStayListedUntilTheyAreAnswered(Visitor visitor, @TempDir Path folder) throws IOException {
+    void guessesAreShownAtTheirColumnsAndRememberedByTheFleet(Visitor visitor, @TempDir Path folder)
+            throws IOException {
         Path table = Files.writeString(folder.resolve("servers.csv"), """
         Server,OS,Patch group,Night,Agreed,Status,Remarks <b>
         t1,Win2019,0 Test,Wed,20:00-23:00,Active,
@@ -220,18 +215,18 @@ class SetupAndChoresTest {
         """);
         Page page = visitor.signedIn("operator", new NewContextOptions().setLocale("de-DE"));
         upload(page, "asked", table);
-        assertThat(page.textContent("#column-questions")).contains("„Night“, „Agreed“", "Planned", "Remarks <b>");
-        assertThat(visitor.barriers(page, "column-questions")).isEmpty();
-        assertThat(page.locator("[name=answer]:visible").count()).isOne();
-        reach(page, "[name=answer]").selectOption("");
-        step(page, "questions");
+        assertThat(page.locator(".sheet .to-check b").allInnerTexts()).contains("Night", "Agreed", "Remarks <b>");
+        SetupSteps.column(page, "Night").locator("button").click();
+        assertThat(page.innerText("dialog[open]")).contains("„Night“, „Agreed“", "Ja (vermutet)");
+        assertThat(visitor.barriers(page, "column-guess")).isEmpty();
+        press(page, "Fertig");
         assertThat(page.isChecked("[name=ownRings]")).isFalse();
         step(page, "preview");
         step(page, "apply");
         page.waitForURL("**/fleets/*/setup");
 
-        assertThat(page.innerText("#column-questions")).contains("a1 + a2");
-        assertThat(api.get("fleets/asked/plan").path("warnings").toString()).contains("partnerNotes");
+        assertThat(api.get("fleets/asked/groups").at("/items/0/machines").toString())
+                .contains("a1", "a2");
         for (String path : List.of("/machines", "/plan", "/report")) {
             page.navigate("/fleets/asked" + path);
             assertThat(page.innerText("tr:has(:text-is('b1')):not(.nights *)"))
@@ -242,14 +237,31 @@ class SetupAndChoresTest {
         Path export = Files.writeString(folder.resolve("fleet.yaml"), run("fleet", "export", "asked"));
         assertThat(run("apply", export.toString())).contains("is unchanged");
 
-        page.navigate("/start?fleet=asked");
-        page.setInputFiles("[name=files]", table);
-        step(page, "questions");
+        assertThat(SetupSteps.uploadAgain(page, "asked", table)).isEqualTo("preview");
+    }
+
+    @Test
+    void questionThatTheCommandLeftOpenIsListedUntilAnUploadAnswersIt(Visitor visitor, @TempDir Path folder)
+            throws IOException {
+        Path table = Files.writeString(folder.resolve("servers.csv"), """
+                Server,OS,Maintenance window,Remarks
+                a1,Win2019,Sat 20:00-04:00 UTC,Partner of a2
+                a2,Win2019,Sat 20:00-04:00 UTC,
+                b1,Win2019,Sat 20:00-04:00 UTC,
+                """);
+        run("apply", "--fleet=open", table.toString());
+        Page page = visitor.signedIn("operator", new NewContextOptions());
+        page.navigate("/fleets/open/setup");
+        assertThat(page.innerText("#column-questions")).contains("a1 + a2");
+
+        assertThat(SetupSteps.uploadAgain(page, "open", table)).isEqualTo("table");
+        step(page, "preview");
         step(page, "apply");
-        page.waitForURL("**/fleets/asked");
-        assertThat(api.get("fleets/asked/groups").at("/items/0/machines").toString())
+        page.waitForURL("**/fleets/open");
+
+        assertThat(api.get("fleets/open/groups").at("/items/0/machines").toString())
                 .contains("a1", "a2");
-        assertThat(api.get("fleets/asked/plan").path("warnings").toString()).doesNotContain("partnerNotes");
+        assertThat(api.get("fleets/open/plan").path("warnings").toString()).doesNotContain("partnerNotes");
     }
 
     private void addController(Page page, Visitor visitor) {

@@ -6,7 +6,7 @@ import com.microsoft.playwright.options.WaitForSelectorState;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Walks through the guided set-up, which shows one question at a time.
+/// Walks through the set-up: the table as it was understood, and then the three answers or a preview.
 final class SetupSteps {
 
     private SetupSteps() {}
@@ -17,24 +17,35 @@ final class SetupSteps {
         page.fill("[name=fleet]", fleet);
     }
 
-    /// Accepts the proposed answers until a field or button is shown.
-    static Locator reach(Page page, String selector) {
-        page.locator(".step-head").waitFor();
-        Locator wanted = page.locator(selector).last();
-        for (int left = page.locator("[data-question]").count(); left > 0 && !wanted.isVisible(); left--) {
-            page.click("#next-question");
-        }
-        return wanted;
+    /// Returns the screen that an existing fleet shows first: `table` or `preview`.
+    static String uploadAgain(Page page, String fleet, Path file) {
+        page.navigate("/start?fleet=" + fleet);
+        page.setInputFiles("[name=files]", file);
+        return page.getAttribute("#step[data-step]", "data-step");
+    }
+
+    /// The list of meanings above a column.
+    static Locator meaning(Page page, String heading) {
+        return column(page, heading).locator("select");
+    }
+
+    static Locator column(Page page, String heading) {
+        return page.locator(".sheet thead th:has(b:text-is('" + heading + "'))");
+    }
+
+    /// Waits until the table has been read again with a correction.
+    static void correct(Page page, Runnable correction) {
+        page.waitForResponse("**/setup/table", correction);
+        awaitStep(page);
+    }
+
+    static void leaveOutUnusableRows(Page page) {
+        correct(page, () -> page.click("#leave-out-all"));
     }
 
     static void step(Page page, String next) {
-        reach(page, "[formaction='/setup/" + next + "']").click();
+        page.locator("[formaction='/setup/" + next + "']").last().click();
         awaitStep(page);
-        // An answer can raise a further question, such as the sites of a cluster that it has added.
-        if (next.equals("questions") && page.locator("#step #column-questions").count() > 0) {
-            reach(page, "[formaction='/setup/questions']").click();
-            awaitStep(page);
-        }
     }
 
     /// Waits for all three, and returns their figures.
@@ -43,8 +54,8 @@ final class SetupSteps {
         return page.locator("#answers .result").allInnerTexts();
     }
 
-    /// The previous step stays on the page until the response has arrived.
+    /// The previous screen stays on the page until the response has arrived.
     static void awaitStep(Page page) {
-        page.locator("#setup[inert]").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+        page.locator("#setup[aria-busy]").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
     }
 }

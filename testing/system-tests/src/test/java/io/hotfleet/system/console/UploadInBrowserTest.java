@@ -1,6 +1,5 @@
 package io.hotfleet.system.console;
 
-import static io.hotfleet.system.console.SetupSteps.reach;
 import static io.hotfleet.system.console.SetupSteps.step;
 import static io.hotfleet.system.console.Visitor.follow;
 import static io.hotfleet.system.console.Visitor.press;
@@ -130,10 +129,9 @@ class UploadInBrowserTest {
         String rehearsals = page.request().get("/downloads/rehearsals.csv").text();
 
         SetupSteps.upload(page, "corp", workbook);
-        step(page, "questions");
-        reach(page, "[name=zone]").fill("Europe/Berlin");
-        reach(page, "[name=window]").fill("Sat 22:00-04:00");
-        reach(page, "[name=hotpatching][value=yes]").check();
+        page.fill("[name=zone]", "Europe/Berlin");
+        page.fill("[name=window]", "Sat 22:00-04:00");
+        page.check("[name=hotpatching][value=yes]");
         step(page, "preview");
 
         List<String> answers = SetupSteps.answers(page);
@@ -162,8 +160,7 @@ class UploadInBrowserTest {
         try (Page viewer = visitor.signedIn("viewer", new NewContextOptions().setLocale("de-DE"))) {
             viewer.navigate("/start");
             viewer.setInputFiles("[name=files]", EXAMPLE);
-            step(viewer, "questions");
-            reach(viewer, "[name=hotpatching][value=no]").check();
+            viewer.check("[name=hotpatching][value=no]");
             step(viewer, "preview");
             List<String> answers = SetupSteps.answers(viewer);
 
@@ -198,9 +195,8 @@ class UploadInBrowserTest {
     @Test
     void theExampleSpreadsheetShowsItsHiddenDanger(Visitor visitor) {
         SetupSteps.upload(page, "contoso", EXAMPLE);
-        step(page, "questions");
-        reach(page, "[name=zone]").fill("Europe/Berlin");
-        reach(page, "[name=hotpatching][value=yes]").check();
+        page.fill("[name=zone]", "Europe/Berlin");
+        page.check("[name=hotpatching][value=yes]");
         step(page, "preview");
 
         assertThat(SetupSteps.answers(page)).contains("1 of 2 services");
