@@ -15,6 +15,7 @@ import io.hotfleet.planner.restart.Availability.Fact;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.WaitCode;
 import io.hotfleet.windows.MachineRole;
+import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.NullMarked;
 
@@ -128,7 +129,11 @@ record Partner(
 
     @Override
     public boolean anotherControllerIsUp() {
-        return affected.partners().stream()
+        // The third one may be a node of the machine's own cluster.
+        List<Link> others = affected.isGuest()
+                ? affected.partners()
+                : rules.related().dependencies().links(restarting);
+        return others.stream()
                 .filter(other ->
                         other.machine() != link.machine() && other.relation() != Relation.CONTROLLER_BESIDE_HOSTS)
                 .filter(other -> member(other).roles().contains(MachineRole.DOMAIN_CONTROLLER))

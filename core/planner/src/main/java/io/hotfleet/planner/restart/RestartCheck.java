@@ -78,7 +78,12 @@ final class RestartCheck {
             return found;
         }
         found = amongRelated(member);
-        found = Refusal.graver(found, inOwnCluster(found != null && found.isTurn()));
+        Refusal peers = inOwnCluster(found != null && found.isTurn());
+        // A node that was never seen is the first thing to put right.
+        boolean peerIsUnknown = peers != null && peers.urgency() == Urgency.UNKNOWN;
+        found = peerIsUnknown && found != null && found.urgency() == Urgency.ABSENT
+                ? peers
+                : Refusal.graver(found, peers);
         return hosts.guestsOf(machine).isEmpty() ? found : Refusal.graver(found, forGuests(member));
     }
 

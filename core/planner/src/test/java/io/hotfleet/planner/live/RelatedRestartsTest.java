@@ -29,6 +29,22 @@ class RelatedRestartsTest extends FleetStory {
     }
 
     @Test
+    void aForgottenControllerIsIgnoredWhileAThirdOneIsUpInTheSameCluster() {
+        create(AUTO);
+        roles = List.of("domain-controller");
+        installed = HOTPATCH;
+        cluster("dc", 3);
+        servers("old", 1);
+        switchOff("old-1");
+        settle();
+        assertThat(slot("dc-1", "cau")).isEqualTo("NODE_DOWN");
+
+        settle(Duration.ofHours(25));
+
+        assertThat(slot("dc-1", "cau")).isEqualTo("GRANTED");
+    }
+
+    @Test
     void aWithdrawnRestartKeepsTheRestOfItsGroupWaitingUntilItIsAnswered() {
         settle();
         Command first = command("dc-1");
