@@ -9,6 +9,7 @@ import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
+import java.util.Optional;
 
 /// A transaction in one live fleet.
 ///
@@ -16,6 +17,13 @@ import java.time.Instant;
 public record LiveTransaction(
         Transaction sql, FleetRow row, LiveFleetTables.Versioned versioned, Instant real, Fleets fleets)
         implements FleetTransaction {
+
+    /// For a fleet that the transaction has locked; empty unless it is live.
+    public static Optional<LiveTransaction> of(Transaction sql, FleetRow row, Instant real, Fleets fleets) {
+        return LiveFleetTables.current(sql, row.id()).get().stream()
+                .findFirst()
+                .map(live -> new LiveTransaction(sql, row, live, real, fleets));
+    }
 
     public int fleet() {
         return row.number();

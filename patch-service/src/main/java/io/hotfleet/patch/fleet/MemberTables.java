@@ -19,6 +19,7 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.state.MemberStore;
 import io.hotfleet.planner.topology.FleetModel;
@@ -30,6 +31,7 @@ import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -102,16 +104,24 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
         membership.save(this, new HoldTables(sql, fleet()));
     }
 
+    /// Returns the machines for [MachineConversions#replaceGuessedProducts].
+    ///
     /// @param facts by the machine's name
-    public void report(Map<String, Membership.Reported> facts) {
+    public List<String> report(Map<String, Membership.Reported> facts) {
+        List<String> guessed = new ArrayList<>();
         change(
                 facts.values().stream()
                         .flatMap(one -> Stream.ofNullable(one.cluster()))
                         .distinct()
                         .toList(),
-                membership -> machines(List.copyOf(facts.keySet()))
-                        .forEach((name, machine) ->
-                                membership.report(machine, Objects.requireNonNull(facts.get(name)))));
+                membership -> machines(List.copyOf(facts.keySet())).forEach((name, machine) -> {
+                    Membership.Reported reported = Objects.requireNonNull(facts.get(name));
+                    membership.report(machine, reported);
+                    if (MachineConversions.mayReplaceGuess(machine, reported.product())) {
+                        guessed.add(name);
+                    }
+                }));
+        return guessed;
     }
 
     @Override

@@ -49,6 +49,17 @@ class ReportedFactsTest extends LiveTest {
     }
 
     @Test
+    void aReportedProductReplacesAGuessedOne() {
+        start("{" + AUTO + "}", "app-1");
+        Map<String, String> guessed = Map.of("machine", "vm-1", "product", "windows-server-2016", "kb", "unknown");
+        Api.put(fleet.path("/machines"), List.of(guessed)).ok();
+
+        haveRole("web-server", List.of("app-1", "vm-1"));
+
+        assertThat(fleet.machines().findValuesAsText("product")).hasSize(2).containsOnly("windows-server-2025");
+    }
+
+    @Test
     void aHostsGuestsAreShownAndCanBeRecordedOrDismissed() {
         start("{" + AUTO + "}", "dc-1", "dc-2", "hv-1");
         haveRole("domain-controller", List.of("dc-1", "dc-2"));

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.machine.Command;
@@ -27,6 +28,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An operator's decisions about a machine's cluster and product, and the conditions for changing either.
@@ -86,6 +88,38 @@ public record MachineConversions(FleetTransaction in) {
             }
         });
         requireIdle(membership.edit.conversions);
+        membership.save(in.members(), in.holds());
+    }
+
+    /// Whether the machine has the product that tables guess for VMware's "2016 or later", and reports another.
+    public static boolean mayReplaceGuess(RegisteredMachine machine, @Nullable String reported) {
+        return machine.product().equals(Facts.GUESSED_SERVER.getFirst())
+                && reported != null
+                && !reported.equals(machine.product());
+    }
+
+    /// Records the reported product without an operator, if the machine has no known update of the guessed one.
+    /// A busy machine keeps its claim, which is then a problem like any other.
+    public void replaceGuessedProducts(Collection<String> names) {
+        Roster roster = in.members().roster();
+        List<RegisteredMachine> claiming = names.stream()
+                .flatMap(name -> Stream.ofNullable(roster.machines.get(name)))
+                .filter(machine -> mayReplaceGuess(machine, machine.claim().product()))
+                .toList();
+        Map<Integer, Node> nodes = in.members()
+                .nodes(claiming.stream().map(RegisteredMachine::number).toList());
+        Membership membership = new Membership(in.model().plan(), in.members().extent(), List.of());
+        LiveContext context = in.context();
+        UnitReader reader = new UnitReader(context, context.gates(List.of()));
+        for (RegisteredMachine machine : claiming) {
+            UnitReader.Facts unit = reader.read(IntStream.of(context.topology().unitNumberOf(machine.number())))
+                    .getFirst();
+            if (Objects.requireNonNull(nodes.get(machine.number())).kb() == null
+                    && ownWork(machine, unit).isEmpty()) {
+                membership.upgrade(
+                        machine, Objects.requireNonNull(machine.claim().product()), null);
+            }
+        }
         membership.save(in.members(), in.holds());
     }
 
@@ -152,17 +186,19 @@ public record MachineConversions(FleetTransaction in) {
         }
     }
 
-    private Optional<String> obstacle(Roster.Conversion one, UnitReader.Facts facts, LiveContext context) {
-        Unit unit = facts.snapshot().unit();
+    private Optional<String> ownWork(RegisteredMachine machine, UnitReader.Facts facts) {
         Command open = facts.snapshot().state().open();
-        if (open != null && open.machine() == one.before().number()) {
+        if (open != null && open.machine() == machine.number()) {
             return Optional.of("has an open command");
         }
-        if (in.slots().find(one.before().name()).isPresent()) {
-            return Optional.of("holds a restart slot");
-        }
-        if (!one.changesUnit()) {
-            return Optional.empty();
+        return in.slots().find(machine.name()).map(unused -> "holds a restart slot");
+    }
+
+    private Optional<String> obstacle(Roster.Conversion one, UnitReader.Facts facts, LiveContext context) {
+        Unit unit = facts.snapshot().unit();
+        Optional<String> work = ownWork(one.before(), facts);
+        if (work.isPresent() || !one.changesUnit()) {
+            return work;
         }
         return facts.restraints()
                 .fence(

@@ -4,7 +4,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// What a machine's own facts say, where that differs from what the fleet has recorded. A claim can keep restarts
-/// apart, but only an operator can make it a fact.
+/// apart, but only an operator can make it a fact, unless it replaces a guessed product.
 ///
 /// @param dismissed whether an operator has said that the machine is not in that cluster
 @NullMarked

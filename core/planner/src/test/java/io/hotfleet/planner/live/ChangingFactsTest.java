@@ -3,8 +3,11 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hotfleet.domain.calendar.Cadence;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.cluster.OutageFigures;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.machine.Node;
@@ -18,13 +21,16 @@ import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.topology.ClusterSpec;
+import io.hotfleet.planner.topology.MachineSpec;
 import java.time.Duration;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /// Machines whose cluster, product or protection turns out to be another than the fleet has on record.
 class ChangingFactsTest extends FleetStory {
+    private static final String GUESSED = "windows-server-2016";
 
     private static final List<String> HOSTS = names("hv", 3);
 
@@ -124,6 +130,44 @@ class ChangingFactsTest extends FleetStory {
         assertThat(work()).containsExactly("old-1 " + CUMULATIVE + " restart");
         assertThat(node("old-1").restarts()).isEqualTo(2);
         assertThat(problems(ProblemKind.PRODUCT_CLAIMED)).isEmpty();
+    }
+
+    @Test
+    void theFirstReportReplacesAGuessedProductButNotOneWithAKnownUpdate() {
+        create();
+        releases.add(new Release(
+                GUESSED,
+                YearMonth.of(2025, 1),
+                Cadence.patchTuesday(YearMonth.of(2025, 1)),
+                Release.Kind.CUMULATIVE,
+                "KB9001601",
+                14_393,
+                1,
+                false,
+                Release.Restart.ALWAYS,
+                Release.TrackEffect.BREAKS,
+                null,
+                null,
+                null,
+                null,
+                null));
+        older("stated", null);
+        fleet.register(List.of(guessed("vm-1", Standing.Told.UNKNOWN), guessed("vm-2", "KB9001601")));
+        List<String> names = List.of("stated", "vm-1", "vm-2");
+        names.forEach(name -> fleet.reportFacts(number(name), new Membership.Reported(List.of(), null, PRODUCT)));
+
+        new MachineConversions(fleet).replaceGuessedProducts(names);
+
+        assertThat(names)
+                .map(name -> fleet.members().roster().machines.get(name).product())
+                .containsExactly(OLDER, PRODUCT, GUESSED);
+        notEligible("vm-1");
+        report("vm-1", Outcome.ONLINE, null, "present; build 26100.30100");
+        assertThat(work()).contains("vm-1 " + CUMULATIVE + " restart");
+    }
+
+    private MachineSpec guessed(String name, String kb) {
+        return new MachineSpec(name, new Standing.Told(GUESSED, kb, null, false), roles, null, window, null);
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.hotfleet.patch.fleet.edit.EntitlementService;
 import io.hotfleet.patch.fleet.renewal.RenewalTables.Renewal;
 import io.hotfleet.patch.leadership.TermEnded;
 import io.hotfleet.patch.leadership.Terms;
+import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.Transaction;
@@ -29,6 +30,7 @@ import io.hotfleet.rest.client.ServiceUnavailable;
 import io.quarkus.logging.Log;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -206,7 +208,16 @@ public final class FleetRenewal {
                                         shared.orNull(Fact.PRODUCT),
                                         group.hardwareIds().get(machine))));
             }
-            locked(fence, renewal, (transaction, row) -> new MemberTables(transaction, row, fleets).report(reported));
+            List<String> guessed = new ArrayList<>();
+            locked(
+                    fence,
+                    renewal,
+                    (transaction, row) -> guessed.addAll(new MemberTables(transaction, row, fleets).report(reported)));
+            if (!guessed.isEmpty()) {
+                locked(fence, renewal, (transaction, row) -> LiveTransaction.of(
+                                transaction, row, clock.instant(), fleets)
+                        .ifPresent(in -> new MachineConversions(in).replaceGuessedProducts(guessed)));
+            }
             after = facts.next();
             if (after == null) {
                 return;
