@@ -41,6 +41,9 @@ final class OpenPoints {
         proposal.questions().forEach(question -> lines.add("question: " + question.withOptions()));
         List<TableMapping.Table> tables = proposal.mapping().tables();
         tables.forEach(table -> table.columns().forEach(this::addValues));
+        if (proposal.machines() == 0 && proposal.doubts().isEmpty()) {
+            tables.forEach(table -> table.columns().forEach(this::addStates));
+        }
         addRows();
         if (!hasWindow) {
             addWindow();
@@ -83,6 +86,16 @@ final class OpenPoints {
         lines.add("not understood under \"%s\": %s%s".formatted(column.heading(), values, advice));
         if (!ofEnvironments) {
             options.addAll(answers);
+        }
+    }
+
+    /// A column of states in another language leaves out every row.
+    private void addStates(TableMapping.Column column) {
+        if (column.meaning().equals(ColumnUse.STATE.label()) && column.origin() == Origin.USER) {
+            lines.add("under \"%s\", an unknown state leaves its servers out; for each that means in service, add %s"
+                    .formatted(
+                            column.heading(),
+                            TableAnswers.option(TableAnswers.value(column.heading(), "STATE", TableAnswers.KEEP))));
         }
     }
 

@@ -105,6 +105,15 @@ class InitTest {
     }
 
     @Test
+    void statesThatLeaveOutEveryRowComeWithTheirRemedy() throws IOException {
+        Path table = Files.writeString(folder.resolve("servers.csv"), "Name,OS,Tila\na1,Win2019,Ajossa\n");
+
+        assertThat(run("init", "-", "--zone=UTC", "--column=state=Tila", "--from", table.toString())
+                        .err())
+                .anyMatch(line -> line.endsWith("--value 'Tila: STATE=keep'"));
+    }
+
+    @Test
     void manyUnusableRowsAreCountedAndLeftOut() throws IOException {
         String table = withUnusableRows(1_200);
 

@@ -158,7 +158,7 @@ public final class Layout {
             listsOtherThings = machines != name;
             indexes.compute(Column.Other.NAME, (column, before) -> machines < 0 ? null : machines);
         }
-        if (hasNames() && !isNameChosen() && sample.most(index(Column.Other.NAME), cell -> cell.length() == 1)) {
+        if (!chosen.contains(Column.Other.NAME) && hasLettersAsNames()) {
             NameCandidates.likeHostNames(this).ifPresent(better -> {
                 indexes.put(Column.Other.NAME, better);
                 guessed.add(Column.Other.NAME);
@@ -172,6 +172,17 @@ public final class Layout {
                         && sample.hasWindowsVersions(i)
                         && sample.buildPrecision(i) == 1,
                 sample::buildPrecision);
+    }
+
+    /// Such as A and B under "Node". An answer about that column must not change which one has the names.
+    private boolean hasLettersAsNames() {
+        IntPredicate isHeaded = i -> hasNames()
+                ? i == index(Column.Other.NAME)
+                : isOverridden(i)
+                        && Headings.MACHINE.contains(sample.writtenKeys().get(i));
+        return IntStream.range(0, keys.size())
+                .filter(isHeaded)
+                .anyMatch(i -> sample.most(i, cell -> cell.length() == 1));
     }
 
     /// Of several columns for the same thing, takes the one whose values say most.

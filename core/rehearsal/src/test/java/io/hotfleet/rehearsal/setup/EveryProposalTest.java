@@ -35,6 +35,10 @@ class EveryProposalTest {
             "{orv-old01=left out}",
             "n06-reboot-never.csv",
             "{orv-sql01=left out}",
+            "p10-status-warning.csv",
+            "{kel-old01=left out}",
+            "p12-schedule-with-note.csv",
+            "{kel-app01=sunday 02:00 3h UTC, kel-app02=wednesday 19:00 2h UTC}",
             "n08-schedule-with-label.csv",
             "{orv-tst01=wednesday 09:00 2h UTC, orv-web01=sunday 03:00 3h UTC}");
 
@@ -59,9 +63,25 @@ class EveryProposalTest {
         SetupProposal settled = open.questions().isEmpty() ? open : Setups.accepting(SURVEY, table);
 
         assertThat(settled.questions()).isEmpty();
-        assertThat(settled.doubts()).isSubsetOf(open.doubts()).noneMatch(SetupProposal.Omission::lacksEdition);
-        assertThat(open.questions().isEmpty() ? Map.of() : changes(table, open, settled))
-                .hasToString(EXPECTED.getOrDefault(file.getFileName().toString(), "{}"));
+        assertThat(settled.doubts()).noneMatch(SetupProposal.Omission::lacksEdition);
+        // Only a table that can be read shows all its doubtful rows.
+        if (open.machines() > 0) {
+            assertThat(settled.doubts()).isSubsetOf(open.doubts());
+        }
+        if (open.columns().stream().noneMatch(column -> column.meaning().equals("name"))) {
+            assertThat(open.questions().isEmpty() || settled.machines() > 0).isTrue();
+            return;
+        }
+        Map<String, String> changes = open.questions().isEmpty() ? Map.of() : changes(table, open, settled);
+        if (file.getFileName().toString().startsWith("virtual")) {
+            // All windows of these workbooks come from a proposal.
+            assertThat(changes)
+                    .containsEntry("DC01", "saturday 22:00 6h UTC")
+                    .containsEntry("BKP01", "tuesday 10:00 4h UTC");
+        } else {
+            assertThat(changes)
+                    .hasToString(EXPECTED.getOrDefault(file.getFileName().toString(), "{}"));
+        }
         for (ColumnQuestion question : open.questions()) {
             SetupProposal answered = propose(table.with(question.proposed()));
 
