@@ -5,6 +5,7 @@ import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.ProtectionDays;
 import io.hotfleet.domain.message.Message;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,6 +15,17 @@ import java.util.stream.Stream;
 /// @param days for the next month with hotpatches and the next one without, as far as they are planned
 /// @param summary the days and the added windows in sentences, which clients only display
 public record PaceOption(Pace pace, Policy policy, List<ProtectionDays> days, List<Text> summary) {
+
+    /// Whether half of the servers and all of them are known to be protected after the same days.
+    public boolean takesAsLongAs(PaceOption other) {
+        return !days.isEmpty() && !figures().contains(null) && figures().equals(other.figures());
+    }
+
+    private List<BigDecimal> figures() {
+        return days.stream()
+                .flatMap(month -> Stream.of(month.half(), month.all()))
+                .toList();
+    }
 
     public PaceOption noting(Message caveat) {
         return new PaceOption(

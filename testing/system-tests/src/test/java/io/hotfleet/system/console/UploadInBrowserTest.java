@@ -201,6 +201,7 @@ class UploadInBrowserTest {
 
         assertThat(SetupSteps.answers(page)).contains("1 of 2 services");
         assertThat(page.innerText("#answers")).contains("SQLCL01 stops if esx01 fails", "move SQL03 to esx03");
+        assertThat(page.innerText("#pace")).contains("No faster");
         assertThat(visitor.barriers(page, "answers")).isEmpty();
     }
 
