@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record Agents(World world, Oracle oracle) {
     private static final int HOTPATCH_MINUTES = 3;
     private static final int RESTART_MINUTES = 12;
-    private static final int DOWNLOAD_MINUTES = 8;
+    static final int DOWNLOAD_MINUTES = 8;
 
     /// @param decided whether a round has run since the last event
     void begin(Command command, boolean decided) {
@@ -46,8 +46,7 @@ record Agents(World world, Oracle oracle) {
         } else {
             world.log(machine, "begins", command);
             machine.work = work;
-            // An agent of 0.7.0 states no steps.
-            if (machine.agent == Machine.Agent.WINDOWS && machine.number % 3 != 0) {
+            if (machine.statesSteps()) {
                 beginDownload(machine, decided);
             } else if (machine.agent == Machine.Agent.PROGRESS) {
                 send(machine, command, Outcome.PROGRESS, command.kb(), "installing");
@@ -153,6 +152,10 @@ record Agents(World world, Oracle oracle) {
     }
 
     void renewSlot(Machine machine) {
+        if (machine.statesSteps()) {
+            renewWithStep(machine);
+            return;
+        }
         Optional<WaitCode> refusal = world.fleet.requestSlot(machine.number, "agent");
         world.log(machine, "renews its slot:", refusal.map(WaitCode::name).orElse("granted"));
         Violation.check(
@@ -160,6 +163,16 @@ record Agents(World world, Oracle oracle) {
                         || world.backups.hasWithdrawn(machine.work.command()),
                 "a started command finishes in a paused fleet",
                 machine);
+    }
+
+    private void renewWithStep(Machine machine) {
+        if (machine.isDownloading) {
+            machine.isDownloading = requestStep(machine, AgentStep.PREPARE) == StepVerdict.GRANTED;
+            return;
+        }
+        StepVerdict result = world.fleet.requestStep(machine.number, AgentStep.FINISH);
+        world.log(machine, "renews its slot to finish:", result);
+        Violation.check(result != StepVerdict.WITHDRAWN, "a machine that has installed finishes", machine);
     }
 
     /// The service extends the slot whenever the agent states that its node still waits.

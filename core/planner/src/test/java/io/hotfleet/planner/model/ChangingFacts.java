@@ -50,6 +50,35 @@ record ChangingFacts(Simulation simulation, World world, Dice dice) {
         }
     }
 
+    /// The agents name their cluster, and then an old file without it is applied. Its nodes remain as claimants.
+    void pruneCluster() {
+        if (world.clusters.isEmpty() || !dice.oneIn(3) || world.machines.stream().anyMatch(one -> one.work != null)) {
+            return;
+        }
+        simulation.round();
+        ClusterSpec cluster = dice.pick(world.clusters);
+        List<Machine> nodes = world.machines.stream().filter(one -> cluster.equals(one.cluster)).toList();
+        if (!world.fleet.feed().isEmpty() || !world.holds.isEmpty() || nodes.stream().anyMatch(one -> one.claim != null)) {
+            return;
+        }
+        for (Machine node : nodes) {
+            node.claim = cluster.name();
+            world.roles.reportFacts(node, "id-" + node.name);
+            node.cluster = null;
+        }
+        if (!new Declarations(simulation, dice).applyWorld()) {
+            nodes.forEach(node -> node.cluster = cluster);
+            return;
+        }
+        world.log("prune the cluster", cluster.name());
+        world.clusters.remove(cluster);
+        for (Machine node : nodes) {
+            node.hasLostCluster = true;
+            node.ring = -1;
+            node.placedAt = world.now;
+        }
+    }
+
     private void claim(Machine machine) {
         machine.claim = dice.pick(List.of("hv", "hv", "c1"));
         world.log(machine, "reports the cluster", machine.claim);

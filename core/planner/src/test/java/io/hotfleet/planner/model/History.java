@@ -27,6 +27,8 @@ public final class History {
         MALFUNCTIONS(3),
         CUMULATIVE_CHOICES(4),
         UNDO_BY_KB(11),
+ STOPS(5),
+ PRUNED_CLUSTER(8),
         HELD_MONTH(7),
         UNATTENDED_MONTH(7);
 
@@ -136,7 +138,9 @@ public final class History {
             case OTHER_INSTALLER -> world.installers.happen(simulation.agents, dice);
             case EXPEDITES_BY_CVE -> world.fixes.happen(dice);
             case CHANGING_FACTS -> new ChangingFacts(simulation, world, dice).happen();
-            case MALFUNCTIONS -> world.malfunctions.happen(simulation, dice);
+            case STOPS -> new Stops(simulation, world, dice).happen();
+ case PRUNED_CLUSTER -> new ChangingFacts(simulation, world, dice).pruneCluster();
+ case MALFUNCTIONS -> world.malfunctions.happen(simulation, dice);
             case CUMULATIVE_CHOICES -> world.choices.happen(simulation, dice);
             case UNDO_BY_KB -> {
                 if (dice.oneIn(8)) {

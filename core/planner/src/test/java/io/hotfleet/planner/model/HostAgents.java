@@ -1,5 +1,8 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.planner.model.FleetUnderTest.StepVerdict;
+import io.hotfleet.planner.machine.AgentStep;
+import java.util.stream.Stream;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.ReportedVm;
@@ -21,7 +24,10 @@ import java.util.Optional;
 /// The agents follow `testing/contract/README.md`: a host lists its guests before each request for a slot, and renews
 /// that slot just before it restarts. Just after its boot it lists none, and then each guest that starts.
 final class HostAgents {
-    private final HostWorld world;
+    private static final int WATCH_MINUTES = 30;
+ private static final int SLOW_MINUTES = 100;
+
+ private final HostWorld world;
     private final VirtualEstate estate;
     private final Dice dice;
     private final HostOperator operator;
@@ -43,6 +49,7 @@ final class HostAgents {
     /// Machines boot, send heartbeats, and state their updates after a restore.
     void beforeRound() {
         estate.servers.forEach(this::bootIfDue);
+ estate.hosts.forEach(this::startOtherVms);
         if (!world.has(Feature.NO_HEARTBEATS)) {
             world.fleet.heartbeats(estate.servers.stream()
                     .filter(server -> server.up)
@@ -99,17 +106,29 @@ final class HostAgents {
 
     void listGuests(Server host) {
         if (!world.has(Feature.DECLARED_PLACEMENTS) && host.up && estate.hosts.contains(host)) {
-            world.fleet.reportGuests(
-                    host.number,
-                    estate.guestsOf(host).stream()
-                            .map(guest -> new ReportedVm(
-                                    guest.name.toUpperCase(Locale.ROOT),
-                                    null,
-                                    null,
-                                    guest.isRunning(),
-                                    guest.migrates(),
-                                    false))
-                            .toList());
+            send(host, vmsOf(host));
+        }
+    }
+
+    private List<ReportedVm> vmsOf(Server host) {
+        Stream<ReportedVm> guests = estate.guestsOf(host).stream()
+                .map(guest -> new ReportedVm(guest.name.toUpperCase(Locale.ROOT), null, null, guest.isRunning(), guest.migrates(), false));
+        return Stream.concat(guests, world.otherVms.on(host).stream().map(OtherVms.Vm::reported)).toList();
+    }
+
+    private void send(Server host, List<ReportedVm> vms) {
+        host.lastList = vms;
+        world.fleet.reportGuests(host.number, vms);
+    }
+
+    /// A host lists each change for a while after its boot, and after its repair.
+    private void startOtherVms(Server host) {
+        if (host.up && host.startsGuestsAt <= world.now) {
+            world.otherVms.on(host).forEach(vm -> vm.running |= vm.returns);
+        }
+        boolean isWatching = world.now > host.bootedAt && world.now < Math.max(host.bootedAt, host.startsGuestsAt) + WATCH_MINUTES;
+        if (isWatching && !vmsOf(host).equals(host.lastList)) {
+            listGuests(host);
         }
     }
 
@@ -134,7 +153,7 @@ final class HostAgents {
 
     /// Only a nested host lists its guests at once, because the outer one asks for the slot.
     private void move(Server guest, Server to) {
-        if (guest.host == null || !guest.up || !to.up || estate.hosts.contains(guest)) {
+        if (guest.host == null || !guest.up || !to.up || estate.hosts.contains(guest) || world.otherVms.hasCopy(guest) || to.startsGuestsAt > world.now) {
             return;
         }
         world.log(guest, "moves to", to);
@@ -150,7 +169,8 @@ final class HostAgents {
             return;
         }
         boolean restart = command == null ? !update.isHotpatch() : command.restart();
-        server.job = new Job(command, action, update, restart, world.now, world.now + dice.of(4, 12));
+        server.mayBeInterrupted = false;
+ server.job = new Job(command, action, update, restart, world.now, world.now + dice.of(4, 12), true);
         if ((world.has(Feature.FAULTS) && dice.oneIn(10)) || !takeSlot(server)) {
             giveUp(server);
         } else {
@@ -174,9 +194,17 @@ final class HostAgents {
     }
 
     private void giveUp(Server server) {
+        giveUp(server, false);
+    }
+
+    private void giveUp(Server server, boolean isWithdrawn) {
         Command command = server.job.command();
         endJob(server);
-        if (command != null) {
+        if (isWithdrawn) {
+            NodeReport deferral = new NodeReport(server.number, ++server.seq, world.now, command.id(), command.kb(), Outcome.DEFERRED, null, 0, 0, 0, null);
+            ReportMeaning meaning = new ReportMeaning(ReportMeaning.ReportCode.WITHDRAWN, null, null);
+            world.fleet.report(deferral.restated(command.id(), Outcome.DEFERRED, "withdrawn", meaning), true);
+        } else if (command != null) {
             report(server, command, Outcome.DEFERRED, command.kb(), null, null);
         }
     }
@@ -191,6 +219,9 @@ final class HostAgents {
         if (server.job == null || !server.up || server.job.installedAt() > world.now) {
             return;
         }
+        if (server.job.isDownloading() && !beginInstaller(server)) {
+            return;
+        }
         if (!server.job.restart()) {
             finish(server);
         } else if (takeSlot(server)) {
@@ -200,13 +231,32 @@ final class HostAgents {
         }
     }
 
+    /// Returns whether the installer has ended too. It takes no time, except on a slow machine.
+    private boolean beginInstaller(Server server) {
+        if (server.statesSteps()) {
+            if (server.job.restart()) {
+                listGuests(server);
+            }
+            StepVerdict result = world.fleet.requestStep(server.number, AgentStep.APPLY);
+            oracle.checkStep(server, result);
+            if (result != StepVerdict.GRANTED) {
+                world.log("the installer of", server, "is", result);
+                giveUp(server, result == StepVerdict.WITHDRAWN);
+                return false;
+            }
+        }
+        boolean isSlow = server.isSlow && server.job.action() == Command.Action.INSTALL && server.job.command() != null;
+        server.job = server.job.installingUntil(world.now + (isSlow ? SLOW_MINUTES : 0));
+        return !isSlow;
+    }
+
     private void restart(Server server) {
         world.log(server, "restarts");
         oracle.checkRestart(server);
         for (Server guest : estate.guestsOf(server)) {
             if (guest.migrates()) {
                 guest.host = dice.find(
-                                estate.hosts, other -> other.cluster != null && !other.equals(server) && other.up)
+                                estate.hosts, other -> other.cluster != null && !other.equals(server) && other.up && other.startsGuestsAt <= world.now)
                         .orElse(server);
             }
         }
@@ -240,6 +290,7 @@ final class HostAgents {
             report(server, null, Outcome.OFFLINE, null, null, null);
         }
         server.up = false;
+ world.otherVms.on(server).forEach(vm -> vm.running = false);
         server.upAt = Minutes.NEVER;
         estate.guestsOf(server).forEach(guest -> goDown(guest, fails || guest.migrates()));
     }
@@ -250,7 +301,13 @@ final class HostAgents {
         }
         world.log(server, "is up");
         server.up = true;
-        estate.guestsOf(server).forEach(guest -> guest.upAt = world.now + guest.startDelay);
+        server.bootedAt = world.now;
+        if (server.breaks && server.isRestarting() && server.job.action() == Command.Action.INSTALL) {
+            world.log(server, "starts no virtual machine");
+            server.breaks = false;
+            server.startsGuestsAt = world.now + dice.of(20, 60, 100);
+        }
+        estate.guestsOf(server).forEach(guest -> guest.upAt = startOf(guest));
         if (server.host != null && server.startDelay > 0) {
             listGuests(server.host);
         }
@@ -259,7 +316,7 @@ final class HostAgents {
         }
         if (server.isRestarting()) {
             if (!world.has(Feature.DECLARED_PLACEMENTS) && server.cluster == null) {
-                world.fleet.reportGuests(server.number, List.of());
+                send(server, List.of());
             }
             finish(server);
         } else if (server.job != null) {
@@ -267,6 +324,16 @@ final class HostAgents {
         } else if (!server.isSaved) {
             reportPowerLoss(server);
         }
+    }
+
+    /// Nobody could notice a guest without heartbeats that stays off on a host that does not report it.
+    private long startOf(Server guest) {
+        boolean canBeMissed = !world.has(Feature.NO_HEARTBEATS) || !world.has(Feature.DECLARED_PLACEMENTS);
+        if (canBeMissed && guest.host.startsGuestsAt > world.now) {
+            guest.failedAt = world.now;
+            return guest.host.startsGuestsAt;
+        }
+        return world.now + guest.startDelay;
     }
 
     private void reportPowerLoss(Server server) {

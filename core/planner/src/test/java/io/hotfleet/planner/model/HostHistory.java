@@ -22,7 +22,7 @@ import java.util.Objects;
 /// One month of a [VirtualEstate], determined by a seed. In its first two hours, the [HostOperator] and the
 /// [HostAgents] do whatever its [Feature]s allow. Then all faults and restrictions end, and the month has to complete.
 public final class HostHistory {
-    private static final int STEP_MINUTES = 4;
+    static final int STEP_MINUTES = 4;
     private static final int EVENTFUL_STEPS = 30;
     private static final int STEPS_MAX = 1_500;
     private static final int NO_STEP = -1;
@@ -34,6 +34,8 @@ public final class HostHistory {
     private final HostOperator operator;
     private final HostOracle oracle;
     private final HostAgents agents;
+ private final GuestHold guestHold;
+ private final GuestStartOracle starts;
     private final int undoStep;
     private int idleSteps;
 
@@ -42,8 +44,10 @@ public final class HostHistory {
         world = new HostWorld(seed);
         estate = world.estate;
         dice = world.dice;
-        operator = new HostOperator(world);
-        oracle = new HostOracle(world, operator);
+        guestHold = new GuestHold(world);
+ starts = new GuestStartOracle(world);
+ operator = new HostOperator(world, guestHold, starts);
+ oracle = new HostOracle(world, operator, starts);
         agents = new HostAgents(world, operator, oracle);
         // With another installer, Hotfleet removes nothing.
         undoStep = world.has(Feature.UNDO) && !world.has(Feature.EXTERNAL_INSTALLER) ? 8 + dice.below(50) : NO_STEP;
@@ -60,7 +64,9 @@ public final class HostHistory {
                 step(step++);
             }
             estate.hosts.forEach(agents::listGuests);
-            oracle.checkEnd();
+ world.fleet.move(Duration.ofMinutes(1));
+ world.now++;
+ oracle.checkEnd();
             return world.log;
         } catch (RuntimeException e) {
             throw new AssertionError(
@@ -73,7 +79,7 @@ public final class HostHistory {
     }
 
     private boolean isSettled() {
-        return world.isIdle() && oracle.unfinished().isEmpty();
+        return world.isIdle() && estate.servers.stream().noneMatch(server -> server.isHeld) && oracle.unfinished().isEmpty();
     }
 
     private void create(FleetUnderTest.Factory store) {
@@ -90,6 +96,9 @@ public final class HostHistory {
         entitle(true);
         entitle(false);
         agents.signOn();
+        if (world.has(Feature.GUEST_HOLD)) {
+            guestHold.place();
+        }
     }
 
     private Policy policy() {
@@ -101,7 +110,7 @@ public final class HostHistory {
                 List.of(broad),
                 List.of(new Policy.Ring("pilot", 40, 8), broad),
                 List.of(hosts.withoutPilots(), broad)));
-        return new Policy(null, null, dice.of(0, 8), rings)
+        return new Policy(null, null, dice.of(0, 8), world.has(Feature.GUEST_HOLD) ? List.of(hosts.withoutPilots(), broad) : rings)
                 .with(PolicySetting.ZONE, "UTC")
                 .with(PolicySetting.FAILURE_GATE, FailureGate.AUTO)
                 .with(PolicySetting.INSTALLER, world.has(Feature.EXTERNAL_INSTALLER) ? Policy.Installer.EXTERNAL : null)
@@ -119,6 +128,8 @@ public final class HostHistory {
                 null));
         boolean mayStartLate = world.has(Feature.FAULTS) && !world.has(Feature.NO_HEARTBEATS);
         server.startDelay += mayStartLate && dice.oneIn(4) ? 24 : 0;
+        server.isSlow = world.has(Feature.SLOW_GUESTS) && server.host != null && dice.oneIn(3);
+        server.breaks = world.has(Feature.BROKEN_HOSTS) && estate.hosts.contains(server) && dice.oneIn(2);
     }
 
     private void entitle(boolean eligible) {
@@ -166,10 +177,12 @@ public final class HostHistory {
         long next = nextMinute();
         world.fleet.move(Duration.ofMinutes(next - world.now));
         world.now = next;
+ world.step = step;
         agents.beforeRound();
         if (step >= EVENTFUL_STEPS) {
             agents.endFaults();
             operator.liftRestrictions();
+ guestHold.liftAtRest();
         } else if (step > 0) {
             agents.happen(dice.pick(estate.servers));
             operator.happen();
@@ -181,11 +194,13 @@ public final class HostHistory {
             estate.hosts.forEach(agents::listGuests);
         }
         check(world.fleet.round() == 0, "the sweep finds no unit asleep with work to do");
-        if (world.has(Feature.FAULTS) && step > EVENTFUL_STEPS && step % 10 == 0) {
-            operator.acceptFailures();
+        starts.afterRound();
+        if (world.looksAtProblems()) {
+            oracle.checkProblems();
+            operator.answerProblems();
         }
-        if (step % 3 == 2) {
-            oracle.checkNoAlarm();
+        if (world.hasAny(Feature.FAULTS, Feature.BROKEN_HOSTS) && step > EVENTFUL_STEPS && step % 10 == 0) {
+            operator.acceptFailures();
         }
         agents.afterRound();
     }
@@ -195,7 +210,8 @@ public final class HostHistory {
         idleSteps = world.isIdle() ? idleSteps + 1 : 0;
         boolean mayWorkEarly =
                 world.hasAny(Feature.EXPEDITES, Feature.REQUESTS) && (idleSteps < 8 || oracle.awaitsRequestedRestart());
-        boolean skips = idleSteps > 0 && !mayWorkEarly && !world.isWindowOpen();
+        boolean isBroken = estate.hosts.stream().anyMatch(host -> host.startsGuestsAt > world.now);
+ boolean skips = idleSteps > 0 && !mayWorkEarly && !isBroken && !world.isWindowOpen();
         return Math.max(
                 world.now + STEP_MINUTES, skips ? world.window.at(world.now).start() : 0);
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
@@ -35,6 +36,8 @@ final class HostOperator {
 
     private final HostWorld world;
     private final Dice dice;
+ private final GuestHold guestHold;
+ private final GuestStartOracle starts;
     private final List<Consent> consents = new ArrayList<>();
     /// The machines whose restart is requested, and has not happened.
     final Set<Server> toRestart = new HashSet<>();
@@ -44,14 +47,19 @@ final class HostOperator {
     private Freeze freeze;
 
     private boolean isPaused;
-    private int decisions;
+    private Pause pause = Pause.NONE;
+ private int decisions;
+
+ private enum Pause { NONE, FLEET, ROLLOUT }
 
     /// A permission to work outside the window.
     ///
     /// @param passed the freeze that the work passes too; or null
     private record Consent(List<Server> servers, Predicate<Job> covers, Freeze passed) {}
 
-    HostOperator(HostWorld world) {
+    HostOperator(HostWorld world, GuestHold guestHold, GuestStartOracle starts) {
+ this.guestHold = guestHold;
+ this.starts = starts;
         this.world = world;
         this.dice = world.dice;
     }
@@ -63,8 +71,14 @@ final class HostOperator {
         if (world.has(Feature.FREEZES) && dice.oneIn(freeze == null ? 6 : 15)) {
             toggleFreeze();
         }
-        if (world.has(Feature.RESTORE) && dice.oneIn(isPaused ? 2 : 20)) {
+        if (world.has(Feature.RESTORE) && pause == Pause.NONE && dice.oneIn(isPaused ? 2 : 20)) {
             toggleRestore();
+        }
+        if (world.has(Feature.PAUSES) && !isPaused && dice.oneIn(pause == Pause.NONE ? 6 : 3)) {
+            togglePause();
+        }
+        if (dice.oneIn(6)) {
+            dismissCopy();
         }
         try {
             if (world.has(Feature.EXPEDITES) && dice.oneIn(8)) {
@@ -86,16 +100,76 @@ final class HostOperator {
         if (isPaused) {
             toggleRestore();
         }
+        if (pause != Pause.NONE) {
+            togglePause();
+        }
+        dismissCopy();
+    }
+
+    /// Sometimes accepts a guest that keeps its host waiting, or a host whose guests stay off.
+    void answerProblems() {
+        for (Server server : world.estate.servers) {
+            if (world.has(Feature.SLOW_GUESTS) && world.namedIn(ProblemKind.GUEST_OVERDUE).contains(server.name) && dice.oneIn(4)) {
+                server.mayBeInterrupted |= accept(server);
+            } else if (starts.counts(server) && dice.oneIn(8) && accept(server)) {
+                starts.accepted(server);
+            }
+        }
+    }
+
+    private boolean accept(Server server) {
+        world.log("accept", server);
+        return world.fleet.steer(world.rollout(), FleetUnderTest.Action.ACCEPT, List.of(server.name));
+    }
+
+    /// Whether a pause keeps the machine's job from changing it.
+    boolean pauses(Server server) {
+        return pause == Pause.FLEET || (pause == Pause.ROLLOUT && world.undone == null && server.job.action() == Command.Action.INSTALL);
+    }
+
+    private void togglePause() {
+        if (pause == Pause.NONE) {
+            boolean isOfRollout = dice.oneIn(2) && world.fleet.steer(world.rollout(), FleetUnderTest.Action.PAUSE, List.of());
+            pause = isOfRollout ? Pause.ROLLOUT : Pause.FLEET;
+            if (!isOfRollout) {
+                world.fleet.setPaused(true);
+            }
+        } else {
+            if (pause == Pause.FLEET) {
+                world.fleet.setPaused(false);
+            } else if (world.undone == null) {
+                world.fleet.steer(world.rollout(), FleetUnderTest.Action.RESUME, List.of());
+            }
+            pause = Pause.NONE;
+        }
+        world.log("pause", pause);
+    }
+
+    /// Only the report of the copy's host, and only while that lists it as running.
+    private void dismissCopy() {
+        OtherVms.Vm copy = world.otherVms.copy;
+        if (world.otherVms.misleads() && copy.running && copy.host.lastList.contains(copy.reported())) {
+            world.log("dismiss", copy.original, "on", copy.host);
+            copy.isDismissed = true;
+            world.fleet.dismissGuest(copy.original.number, copy.host.number);
+        }
     }
 
     /// A real failure soon after an update counts against it, until an operator knows better.
     void acceptFailures() {
+        if (world.estate.hosts.stream().anyMatch(host -> host.startsGuestsAt + 20 > world.now)) {
+            // A resume would accept the broken host too.
+            return;
+        }
         world.estate.servers.forEach(server -> server.isHarmed = false);
         for (Rollout rollout : world.rollouts()) {
             String id = rollout.key().id().value();
             world.estate.servers.stream()
                     .filter(server -> server.failedAt > 0 && server.up)
-                    .forEach(server -> world.fleet.steer(id, FleetUnderTest.Action.ACCEPT, List.of(server.name)));
+                    .forEach(server -> {
+                        world.fleet.steer(id, FleetUnderTest.Action.ACCEPT, List.of(server.name));
+                        server.mayBeInterrupted |= server.job != null;
+                    });
             if (world.undone == null) {
                 world.fleet.steer(id, FleetUnderTest.Action.RESUME, List.of());
             }
@@ -136,6 +210,9 @@ final class HostOperator {
     }
 
     private void toggleHold(Server server) {
+ if (guestHold.covers(server)) {
+ return;
+ }
         server.isHeld = !server.isHeld;
         world.log(server, "on hold:", server.isHeld);
         if (server.isHeld) {

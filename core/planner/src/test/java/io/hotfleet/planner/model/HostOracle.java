@@ -2,6 +2,8 @@ package io.hotfleet.planner.model;
 
 import static io.hotfleet.planner.model.Violation.check;
 
+import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.model.HostWorld.Feature;
 import io.hotfleet.planner.model.VirtualEstate.Job;
 import io.hotfleet.planner.model.VirtualEstate.Server;
@@ -15,13 +17,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The manual's rules for hosts, checked against the true placement. It calls none of the engine's rules.
-record HostOracle(HostWorld world, HostOperator operator) {
+record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle starts) {
     /// A failure is noticed only after the heartbeats have been missing for a while.
     private static final int UNNOTICED_MINUTES = World.HEARTBEAT_MINUTES;
 
-    /// What a freeze or a restore shows. Either also makes an agent return a command that it has begun.
+    /// What a freeze, hold, pause or restore shows. Each also makes an agent return a command that it has begun.
     private static final Set<ProblemKind> WAITS =
-            Set.of(ProblemKind.BLOCKED, ProblemKind.HELD, ProblemKind.RESTORED, ProblemKind.DEFERRED);
+            Set.of(ProblemKind.BLOCKED, ProblemKind.HELD, ProblemKind.RESTORED, ProblemKind.PAUSED, ProblemKind.DEFERRED);
 
     /// The machine goes down now, with Hotfleet's permission.
     void checkRestart(Server machine) {
@@ -48,7 +50,7 @@ record HostOracle(HostWorld world, HostOperator operator) {
                     "no guest node goes down while a peer is paused",
                     machine,
                     guest);
-            check(!guest.up || guest.job == null, "a host waits for its guests", machine, guest);
+            check(!guest.up || guest.job == null || guest.mayBeInterrupted, "a host waits for its guests", machine, guest);
             check(!guest.up || !guest.isHeld, "a hold on a running guest holds its host", machine, guest);
             check(
                     !guest.up || !operator.isFrozen(guest) || operator.permitsDuringFreeze(machine),
@@ -61,7 +63,8 @@ record HostOracle(HostWorld world, HostOperator operator) {
                 !operator.isFrozen(machine) || operator.permitsDuringFreeze(machine),
                 "a freeze stops a restart",
                 machine);
-        if (down.size() > 1) {
+        starts.restarting(machine);
+ if (down.size() > 1) {
             noteRestartOfHost(machine);
         }
     }
@@ -83,6 +86,7 @@ record HostOracle(HostWorld world, HostOperator operator) {
     void checkBegin(Server machine) {
         Job job = machine.job;
         check(!machine.isHeld && !operator.awaitsState(machine), "a held machine begins nothing", machine);
+ check(!operator.pauses(machine), "nothing begins in a pause", machine);
         check(
                 world.isWindowOpen() || operator.permitsOutsideWindow(machine),
                 "work begins only in the window",
@@ -110,6 +114,13 @@ record HostOracle(HostWorld world, HostOperator operator) {
 
     private void checkSpread(Server machine) {
         VirtualEstate estate = world.estate;
+        for (Server host : estate.hosts) {
+            check(
+                    !starts.counts(host) || !host.has.equals(machine.due) || !world.ringOf(host).equals("pilot"),
+                    "a pilot whose guests stay off holds its update",
+                    machine,
+                    host);
+        }
         List<Server> own = estate.downWith(machine);
         for (Server harmed : estate.servers) {
             if (!harmed.isHarmed || !harmed.has.equals(machine.due)) {
@@ -127,21 +138,55 @@ record HostOracle(HostWorld world, HostOperator operator) {
         }
     }
 
-    void checkNoAlarm() {
-        if (world.hasAny(Feature.FAULTS, Feature.MOVES) || world.undone != null) {
+    /// For an agent that is about to start its installer.
+    void checkStep(Server machine, FleetUnderTest.StepVerdict result) {
+        Job job = machine.job;
+        boolean isUndone = job.action() == Command.Action.INSTALL && job.update().equals(world.undone);
+        boolean isStopped = operator.pauses(machine) || machine.isHeld || isUndone;
+        if (result == FleetUnderTest.StepVerdict.GRANTED) {
+            check(!isStopped, "no installer begins after a stop", machine);
+        } else if (result == FleetUnderTest.StepVerdict.WITHDRAWN) {
+            world.coverage.judged(Coverage.Rule.HOST_WITHDRAWAL);
+            check(isStopped || !isHealthyMonth() || world.has(Feature.RESTORE), "only a stop withdraws a command", machine);
+        }
+    }
+
+    private boolean isHealthyMonth() {
+        return !world.hasAny(Feature.FAULTS, Feature.MOVES, Feature.BROKEN_HOSTS) && world.undone == null && world.estate.servers.stream().noneMatch(server -> server.mayBeInterrupted);
+    }
+
+    void checkProblems() {
+        for (Server guest : world.estate.servers) {
+            if (world.namedIn(ProblemKind.GUEST_OVERDUE).contains(guest.name)) {
+                world.coverage.judged(Coverage.Rule.SLOW_GUEST);
+                check(guest.isSlow || !isHealthyMonth(), "only a slow guest is overdue", guest);
+                check(!guest.mayBeInterrupted || world.has(Feature.FAULTS), "accepting a guest ends the wait", guest);
+            }
+        }
+        if (world.otherVms.copy != null && !world.otherVms.misleads() && isHealthyMonth()) {
+            world.coverage.judged(Coverage.Rule.IGNORED_COPY);
+            checkHeldHosts();
+        }
+        checkNoAlarm();
+    }
+
+    private void checkNoAlarm() {
+        if (!isHealthyMonth()) {
             return;
         }
         world.coverage.judged(Coverage.Rule.NO_ALARM);
-        boolean mayWaitForOperator = world.hasAny(Feature.FREEZES, Feature.RESTORE);
+        boolean mayWaitForOperator = world.hasAny(Feature.FREEZES, Feature.RESTORE, Feature.PAUSES, Feature.GUEST_HOLD);
         for (Problem problem : world.problems()) {
+            boolean isAboutSlowGuest = world.has(Feature.SLOW_GUESTS)
+                    && (problem.kind() == ProblemKind.GUEST_OVERDUE || problem.id().equals("NODE_REPORT"));
             check(
-                    problem.kind() == ProblemKind.HOST_HELD || (mayWaitForOperator && WAITS.contains(problem.kind())),
+                    problem.kind() == ProblemKind.HOST_HELD || isAboutSlowGuest || (mayWaitForOperator && WAITS.contains(problem.kind())),
                     "a healthy month raises no alarm",
                     problem);
         }
         for (Rollout rollout : world.rollouts()) {
             check(
-                    !rollout.state().halted() && !rollout.failedHealthCheck(),
+                    rollout.state().name() != RolloutState.Name.STOPPED && !rollout.failedHealthCheck(),
                     "a host's restart is no evidence",
                     rollout);
         }
@@ -175,11 +220,11 @@ record HostOracle(HostWorld world, HostOperator operator) {
                 "all work is done, except on the hosts that must not restart",
                 unfinished(),
                 problems);
-        Set<String> listed = problems.stream()
-                .filter(problem -> problem.kind() == ProblemKind.HOST_HELD)
-                .flatMap(problem -> problem.machines().stream())
-                .map(Problem.Affected::name)
-                .collect(Collectors.toSet());
+        checkHeldHosts();
+    }
+
+    private void checkHeldHosts() {
+        Set<String> listed = world.namedIn(ProblemKind.HOST_HELD);
         for (Server host : world.estate.hosts) {
             check(
                     listed.contains(host.name) == world.estate.mustNotRestart(host),

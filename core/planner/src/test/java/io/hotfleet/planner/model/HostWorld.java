@@ -1,5 +1,6 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.model.VirtualEstate.Server;
@@ -31,7 +32,23 @@ final class HostWorld {
         EXPEDITES(4),
         REQUESTS(4),
         UNDO(5),
-        RESTORE(6);
+        RESTORE(6),
+
+        /// The operator pauses the fleet or the rollout for a while.
+        PAUSES(4),
+
+        /// See [GuestHold].
+        GUEST_HOLD(4),
+
+        /// Some guests install for much longer than is assumed.
+        SLOW_GUESTS(5),
+        FOREIGN_VMS(3),
+
+        /// Another host has a running or stopped copy of a guest.
+        COPY(3),
+
+        /// After the month's update, some hosts start no virtual machine until they are repaired.
+        BROKEN_HOSTS(5);
 
         private final int oneIn;
 
@@ -43,7 +60,8 @@ final class HostWorld {
     final Dice dice;
     final VirtualEstate estate;
     final Set<Feature> features = EnumSet.allOf(Feature.class);
-    final Vendor vendor = new Vendor();
+    final OtherVms otherVms;
+ final Vendor vendor = new Vendor();
     final Coverage coverage = new Coverage();
     final List<String> log = new ArrayList<>();
     /// Null if the machines can be updated at any time.
@@ -52,15 +70,20 @@ final class HostWorld {
     FleetUnderTest fleet;
     Policy policy;
     long now;
+ int step;
     /// Null unless an operator has undone an update.
     Update undone;
 
-    HostWorld(long seed) {
+    private List<Problem> problems;
+ private long listedAt;
+
+ HostWorld(long seed) {
         dice = new Dice(seed);
         estate = new VirtualEstate(dice);
         features.removeIf(feature -> !dice.oneIn(feature.oneIn));
         window = has(Feature.WINDOW) ? MaintenanceWindow.parse("saturday 22:00 6 UTC") : null;
-        for (int months = has(Feature.HOTPATCH_MONTH) ? 2 : 4; months > 0; months--) {
+        otherVms = new OtherVms(this);
+ for (int months = has(Feature.HOTPATCH_MONTH) ? 2 : 4; months > 0; months--) {
             vendor.publishMonth();
         }
         now = vendor.newest().appears + 60;
@@ -99,8 +122,25 @@ final class HostWorld {
                 fleet.with(in -> in.topology().unitOf(server.number).ring()));
     }
 
-    List<Problem> problems() {
-        return fleet.with(Problems::of);
+    /// As they were at the first call in this step, which follows its round.
+ List<Problem> problems() {
+        if (listedAt != now) {
+            listedAt = now;
+            problems = fleet.with(Problems::of);
+        }
+        return problems;
+    }
+
+    /// Listing the problems takes long, so it is not done in every step.
+    boolean looksAtProblems() {
+        return step % 3 == 2;
+    }
+
+    Set<String> namedIn(ProblemKind kind) {
+        return problems().stream()
+                .filter(problem -> problem.kind() == kind)
+                .flatMap(problem -> problem.names().stream())
+                .collect(Collectors.toSet());
     }
 
     List<Rollout> rollouts() {

@@ -79,7 +79,10 @@ final class Machine {
     /// The cluster that its agent names; or null.
     String claim;
 
-    boolean outsideCluster;
+    /// Whether a file has pruned the cluster that its agent names.
+ boolean hasLostCluster;
+
+ boolean outsideCluster;
     boolean vbsStopped;
 
     MaintenanceWindow window;
@@ -223,6 +226,11 @@ final class Machine {
         lastSuccess = minute;
         ignoredCommand = false;
         List.of(waived, troubled, held, irregular, superseded).forEach(excuse -> excuse.end(minute));
+    }
+
+    /// Some machines have the agent of 0.7.0, which states none.
+    boolean statesSteps() {
+        return agent == Agent.WINDOWS && number % 3 != 0;
     }
 
     boolean isRestarting() {

@@ -41,10 +41,14 @@ final class RoleOracle {
     }
 
     void reportFacts(Machine machine) {
+ reportFacts(machine, null);
+ }
+
+ void reportFacts(Machine machine, String hardwareId) {
         world.fleet.reportFacts(
                 machine.number,
                 new Membership.Reported(
-                        controllers.contains(machine) ? List.of("dc") : List.of(), machine.claim, null));
+                        controllers.contains(machine) ? List.of("dc") : List.of(), machine.claim, null, hardwareId));
     }
 
     boolean isController(Machine machine) {

@@ -95,7 +95,7 @@ final class Simulation {
         passUntil(Math.min(until, nextResult()));
     }
 
-    private void beginCommands() {
+    void beginCommands() {
         boolean decided = true;
         for (Command command : round()) {
             if (world.machine(command.machine()).isIdle()) {

@@ -18,7 +18,7 @@ record StopOracle(World world) {
         Command command = work.command();
         if (result == StepVerdict.WITHDRAWN) {
             world.coverage.judged(Coverage.Rule.WITHDRAWAL);
-            check(mayBeStopped(machine, command), "only a stop withdraws a command", machine, command);
+            check(mayBeStopped(machine, command, hasRollout), "only a stop withdraws a command", machine, command);
         } else if (result == StepVerdict.GRANTED) {
             check(!world.paused && !world.isOnHold(machine), "no installer begins on a held machine", machine);
             if (hasRollout) {
@@ -41,7 +41,7 @@ record StopOracle(World world) {
                                 && rollout.state().name() == RolloutState.Name.STOPPED);
     }
 
-    private boolean mayBeStopped(Machine machine, Command command) {
+    private boolean mayBeStopped(Machine machine, Command command, boolean hasRollout) {
         if (world.isHeld(machine)
                 || world.retirements.holds(machine)
                 || !world.fleet.feed().contains(command)) {
@@ -50,13 +50,15 @@ record StopOracle(World world) {
         if (command.action() != Command.Action.INSTALL) {
             return false;
         }
-        return !command.otherKbs().isEmpty()
+        // A baseline and an other update can belong to the rollout of any month.
+        Update update = machine.work.update();
+        boolean hasOneRollout = hasRollout && !update.equals(update.baseline) && command.otherKbs().isEmpty();
+        return (hasOneRollout ? isHalted(update) : !world.halted.isEmpty())
                 || !world.blocked.isEmpty()
-                || world.policy.needsApproval()
+                || (world.policy.needsApproval() && !(hasOneRollout && world.approved.contains(update.rollout)))
                 || world.suspicions.mayExist()
                 || world.rollouts().stream()
-                        .anyMatch(rollout -> rollout.state().halted() || rollout.failedHealthCheck())
-                || !world.aborted.isEmpty()
+                        .anyMatch(rollout -> rollout.state().name() == RolloutState.Name.STOPPED || rollout.failedHealthCheck())
                 || world.machines.stream()
                         .anyMatch(any -> !any.evidence.isEmpty() || !any.failed.isEmpty() || world.isMissing(any));
     }

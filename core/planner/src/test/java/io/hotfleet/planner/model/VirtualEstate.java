@@ -1,5 +1,6 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
@@ -39,6 +40,22 @@ final class VirtualEstate {
         /// When it is up again, provided that its host is; NEVER while it waits for its host.
         long upAt;
         long failedAt;
+        long bootedAt;
+
+        /// Whether the month's update keeps it from starting its virtual machines.
+        boolean breaks;
+
+        /// Before then, none of its virtual machines starts.
+        long startsGuestsAt;
+
+        boolean isSlow;
+
+        /// Whether an operator has accepted that its host interrupts its job.
+        boolean mayBeInterrupted;
+
+        /// Null until its agent has sent a list.
+        List<ReportedVm> lastList;
+
         boolean isHeld;
         /// Whether it has lost power with the month's update, which nobody has accepted.
         boolean isHarmed;
@@ -59,6 +76,11 @@ final class VirtualEstate {
 
         boolean isPatched() {
             return has.equals(due);
+        }
+
+        /// Some machines have the agent of 0.7.0, which states none.
+        boolean statesSteps() {
+            return number % 3 != 0 && job.command() != null;
         }
 
         boolean isRestarting() {
@@ -82,7 +104,12 @@ final class VirtualEstate {
 
     /// @param command null if another tool does the work
     /// @param update null for a plain restart
-    record Job(Command command, Command.Action action, Update update, boolean restart, long begun, long installedAt) {}
+    /// @param installedAt when it has installed, or else downloaded
+    record Job(Command command, Command.Action action, Update update, boolean restart, long begun, long installedAt, boolean isDownloading) {
+ Job installingUntil(long minute) {
+ return new Job(command, action, update, restart, begun, minute, false);
+ }
+ }
 
     enum Kind {
         CLUSTER,
