@@ -1,6 +1,7 @@
 package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Mark.Kind;
 import io.hotfleet.planner.machine.Marks;
@@ -66,10 +67,12 @@ record HoldReview(LiveContext in, RolloutGates gates, RestartRules rules, Workin
                 : Stream.concat(own.stream(), ofGuests.stream()).toList();
     }
 
+    /// Another installer's slot always permits a restart, so the guests' holds refuse that too.
     private boolean isHotpatchNext(UnitSnapshot unit, Node node, Member member) {
-        return new LiveSelector(in.selector(gates))
-                .select(node, member, unit.unit().ring(), in.minute())
-                .filter(next -> !next.update().restart())
-                .isPresent();
+        return in.policy().installer() != Policy.Installer.EXTERNAL
+                && new LiveSelector(in.selector(gates))
+                        .select(node, member, unit.unit().ring(), in.minute())
+                        .filter(next -> !next.update().restart())
+                        .isPresent();
     }
 }

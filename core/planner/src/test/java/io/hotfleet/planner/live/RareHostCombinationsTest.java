@@ -3,6 +3,7 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.restart.FleetHold;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,21 @@ class RareHostCombinationsTest extends HostStory {
         settle();
 
         assertThat(open()).containsExactly("app-1" + RESTART);
+    }
+
+    @Test
+    void ringsPassAHostWhoseGuestIsOnHoldInAHotpatchMonthOfAnotherInstaller() {
+        create(AUTO, EXTERNAL, "'rings': [{'machines': ['hv-*'], 'pilot': false}, {'sharePercent': 100}]");
+        servers("hv", 2);
+        servers("app", 2);
+        place("hv-1", "app-1");
+        fleet.hold(new FleetHold("audit", null, null, null, "audit", now, null, "app-1").lettingRingsContinue(true));
+        settle();
+        report("hv-2", Outcome.INSTALLED, HOTPATCH, null);
+        settle();
+
+        assertThat(slot("hv-1", "cau")).isEqualTo("HOLD");
+        assertThat(slot("app-2", "cau")).isEqualTo("GRANTED");
     }
 
     @Test

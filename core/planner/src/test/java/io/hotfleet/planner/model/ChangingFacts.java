@@ -52,13 +52,19 @@ record ChangingFacts(Simulation simulation, World world, Dice dice) {
 
     /// The agents name their cluster, and then an old file without it is applied. Its nodes remain as claimants.
     void pruneCluster() {
-        if (world.clusters.isEmpty() || !dice.oneIn(3) || world.machines.stream().anyMatch(one -> one.work != null)) {
+        if (world.clusters.isEmpty()
+                || !dice.oneIn(3)
+                || world.machines.stream().anyMatch(one -> one.work != null)) {
             return;
         }
         simulation.round();
         ClusterSpec cluster = dice.pick(world.clusters);
-        List<Machine> nodes = world.machines.stream().filter(one -> cluster.equals(one.cluster)).toList();
-        if (!world.fleet.feed().isEmpty() || !world.holds.isEmpty() || nodes.stream().anyMatch(one -> one.claim != null)) {
+        List<Machine> nodes = world.machines.stream()
+                .filter(one -> cluster.equals(one.cluster))
+                .toList();
+        if (!world.fleet.feed().isEmpty()
+                || !world.holds.isEmpty()
+                || nodes.stream().anyMatch(one -> one.claim != null)) {
             return;
         }
         for (Machine node : nodes) {

@@ -82,10 +82,10 @@ final class ChosenRings {
     /// The patterns above, spelled out, so that the oracle does not depend on the engine's matching.
     private static boolean matches(List<String> entries, Machine machine) {
         // The nodes of c1 keep their names if it is pruned.
- if (entries.contains("C1-*") && machine.name.startsWith("c1-")) {
- return true;
- }
- return entries.stream()
+        if (entries.contains("C1-*") && machine.name.startsWith("c1-")) {
+            return true;
+        }
+        return entries.stream()
                 .map(entry -> switch (entry) {
                     case "S-1" -> "s-1";
                     case "?-2" -> "s-2";

@@ -26,8 +26,8 @@ final class Coverage {
         PASSED_PILOT(0, 200),
         SUSPICION(0, 100),
         /// A restart of a node whose cluster was pruned.
- CLAIM_AFTER_PRUNE(0, 30),
- WITHDRAWAL(0, 30),
+        CLAIM_AFTER_PRUNE(0, 30),
+        WITHDRAWAL(0, 30),
         // In histories with hosts, the restarts that take guests down.
         HOST_UPDATE(0, 3),
         HOST_IN_HOTPATCH_MONTH(0, 30),
@@ -35,13 +35,13 @@ final class Coverage {
         HOST_REQUEST(0, 50),
         HOST_IN_FREEZE(0, 200),
         // Other rules for hosts.
- HOST_WITHDRAWAL(0, 200),
- HOLD_ON_GUEST(0, 200),
- SLOW_GUEST(0, 50),
- IGNORED_COPY(0, 50),
- GUESTS_STAY_OFF(0, 50),
- GUESTS_OFF_FOR_OTHER_REASONS(0, 20),
- NO_ALARM(0, 1);
+        HOST_WITHDRAWAL(0, 200),
+        HOLD_ON_GUEST(0, 200),
+        SLOW_GUEST(0, 50),
+        IGNORED_COPY(0, 50),
+        GUESTS_STAY_OFF(0, 50),
+        GUESTS_OFF_FOR_OTHER_REASONS(0, 20),
+        NO_ALARM(0, 1);
 
         static final Set<Rule> GENERAL = EnumSet.range(RING_ORDER, WITHDRAWAL);
         static final Set<Rule> OF_HOSTS = EnumSet.range(HOST_UPDATE, NO_ALARM);

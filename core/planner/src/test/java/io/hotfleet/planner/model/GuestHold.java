@@ -22,7 +22,7 @@ final class GuestHold {
     private Server guest;
 
     private int restingSteps;
- private int idleSteps;
+    private int idleSteps;
 
     GuestHold(HostWorld world) {
         this.world = world;
@@ -54,11 +54,11 @@ final class GuestHold {
         }
         restingSteps = world.isIdle() && world.isWindowOpen() ? restingSteps + 1 : 0;
         idleSteps = world.isIdle() ? idleSteps + 1 : 0;
-if (restingSteps == REST_STEPS) {
- judge();
-}
-// A request that the hold delays keeps the clock from skipping to the window.
-if (restingSteps == REST_STEPS || idleSteps == 2 * REST_STEPS) {
+        if (restingSteps == REST_STEPS) {
+            judge();
+        }
+        // A request that the hold delays keeps the clock from skipping to the window.
+        if (restingSteps == REST_STEPS || idleSteps == 2 * REST_STEPS) {
             world.log("lift the hold on", guest);
             guest.isHeld = false;
             world.fleet.lift(guest.name);
@@ -70,7 +70,8 @@ if (restingSteps == REST_STEPS || idleSteps == 2 * REST_STEPS) {
         List<Server> waiting = estate.hosts.stream()
                 .filter(host -> !host.isPatched() && !estate.mustNotRestart(host))
                 .toList();
-        boolean delaysAll = waiting.stream().allMatch(host -> estate.downWith(host).contains(guest));
+        boolean delaysAll =
+                waiting.stream().allMatch(host -> estate.downWith(host).contains(guest));
         if (waiting.isEmpty() || !delaysAll || world.hasAny(Feature.UNDO, Feature.FAULTS, Feature.BROKEN_HOSTS)) {
             return;
         }
@@ -83,7 +84,8 @@ if (restingSteps == REST_STEPS || idleSteps == 2 * REST_STEPS) {
                     later.stream().anyMatch(Server::isPatched),
                     "rings pass a host that only its guest's hold delays",
                     waiting);
-        } else if (!letsRingsContinue && !world.hasAny(Feature.MOVES, Feature.REQUESTS, Feature.FREEZES, Feature.COPY)) {
+        } else if (!letsRingsContinue
+                && !world.hasAny(Feature.MOVES, Feature.REQUESTS, Feature.FREEZES, Feature.COPY)) {
             check(
                     later.stream().noneMatch(Server::isPatched),
                     "a guest's hold without the option keeps the next ring closed",

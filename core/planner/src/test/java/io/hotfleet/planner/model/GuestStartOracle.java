@@ -37,7 +37,7 @@ final class GuestStartOracle {
         boolean isCertain;
 
         long returnedAt = Minutes.NEVER;
-long lastOff;
+        long lastOff;
 
         boolean areHalfOff() {
             return !areOff.isEmpty()
@@ -105,12 +105,13 @@ long lastOff;
 
     private void observe(Server host, Restart restart) {
         boolean isOff = restart.areHalfOff();
- restart.returnedAt = Math.min(restart.returnedAt, host.up ? world.now : Minutes.NEVER);
+        restart.returnedAt = Math.min(restart.returnedAt, host.up ? world.now : Minutes.NEVER);
         restart.lastOff = isOff ? world.now : restart.lastOff;
         restart.isCertain &= isOff && (!host.up || host.startsGuestsAt > world.now);
         // A guest that moves away leaves the total, so fewer than half of the former guests can be enough.
         boolean isAnyOff = restart.areOff.stream().anyMatch(BooleanSupplier::getAsBoolean);
-        restart.mayCount |= (isOff || (isAnyOff && world.hasAny(Feature.MOVES, Feature.DECLARED_PLACEMENTS, Feature.COPY)))
-                && world.now >= restart.returnedAt + START_MINUTES - SLACK_MINUTES;
+        restart.mayCount |=
+                (isOff || (isAnyOff && world.hasAny(Feature.MOVES, Feature.DECLARED_PLACEMENTS, Feature.COPY)))
+                        && world.now >= restart.returnedAt + START_MINUTES - SLACK_MINUTES;
     }
 }

@@ -27,8 +27,8 @@ public final class History {
         MALFUNCTIONS(3),
         CUMULATIVE_CHOICES(4),
         UNDO_BY_KB(11),
- STOPS(5),
- PRUNED_CLUSTER(8),
+        STOPS(5),
+        PRUNED_CLUSTER(8),
         HELD_MONTH(7),
         UNATTENDED_MONTH(7);
 
@@ -139,8 +139,8 @@ public final class History {
             case EXPEDITES_BY_CVE -> world.fixes.happen(dice);
             case CHANGING_FACTS -> new ChangingFacts(simulation, world, dice).happen();
             case STOPS -> new Stops(simulation, world, dice).happen();
- case PRUNED_CLUSTER -> new ChangingFacts(simulation, world, dice).pruneCluster();
- case MALFUNCTIONS -> world.malfunctions.happen(simulation, dice);
+            case PRUNED_CLUSTER -> new ChangingFacts(simulation, world, dice).pruneCluster();
+            case MALFUNCTIONS -> world.malfunctions.happen(simulation, dice);
             case CUMULATIVE_CHOICES -> world.choices.happen(simulation, dice);
             case UNDO_BY_KB -> {
                 if (dice.oneIn(8)) {

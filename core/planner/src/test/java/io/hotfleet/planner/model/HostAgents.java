@@ -1,16 +1,15 @@
 package io.hotfleet.planner.model;
 
-import io.hotfleet.planner.model.FleetUnderTest.StepVerdict;
-import io.hotfleet.planner.machine.AgentStep;
-import java.util.stream.Stream;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RestartCause;
+import io.hotfleet.planner.model.FleetUnderTest.StepVerdict;
 import io.hotfleet.planner.model.HostWorld.Feature;
 import io.hotfleet.planner.model.VirtualEstate.Job;
 import io.hotfleet.planner.model.VirtualEstate.Server;
@@ -18,6 +17,7 @@ import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What happens on the machines of a [HostHistory], and what their agents report.
 ///
@@ -25,9 +25,9 @@ import java.util.Optional;
 /// that slot just before it restarts. Just after its boot it lists none, and then each guest that starts.
 final class HostAgents {
     private static final int WATCH_MINUTES = 30;
- private static final int SLOW_MINUTES = 100;
+    private static final int SLOW_MINUTES = 100;
 
- private final HostWorld world;
+    private final HostWorld world;
     private final VirtualEstate estate;
     private final Dice dice;
     private final HostOperator operator;
@@ -49,7 +49,7 @@ final class HostAgents {
     /// Machines boot, send heartbeats, and state their updates after a restore.
     void beforeRound() {
         estate.servers.forEach(this::bootIfDue);
- estate.hosts.forEach(this::startOtherVms);
+        estate.hosts.forEach(this::startOtherVms);
         if (!world.has(Feature.NO_HEARTBEATS)) {
             world.fleet.heartbeats(estate.servers.stream()
                     .filter(server -> server.up)
@@ -112,8 +112,10 @@ final class HostAgents {
 
     private List<ReportedVm> vmsOf(Server host) {
         Stream<ReportedVm> guests = estate.guestsOf(host).stream()
-                .map(guest -> new ReportedVm(guest.name.toUpperCase(Locale.ROOT), null, null, guest.isRunning(), guest.migrates(), false));
-        return Stream.concat(guests, world.otherVms.on(host).stream().map(OtherVms.Vm::reported)).toList();
+                .map(guest -> new ReportedVm(
+                        guest.name.toUpperCase(Locale.ROOT), null, null, guest.isRunning(), guest.migrates(), false));
+        return Stream.concat(guests, world.otherVms.on(host).stream().map(OtherVms.Vm::reported))
+                .toList();
     }
 
     private void send(Server host, List<ReportedVm> vms) {
@@ -126,7 +128,8 @@ final class HostAgents {
         if (host.up && host.startsGuestsAt <= world.now) {
             world.otherVms.on(host).forEach(vm -> vm.running |= vm.returns);
         }
-        boolean isWatching = world.now > host.bootedAt && world.now < Math.max(host.bootedAt, host.startsGuestsAt) + WATCH_MINUTES;
+        boolean isWatching =
+                world.now > host.bootedAt && world.now < Math.max(host.bootedAt, host.startsGuestsAt) + WATCH_MINUTES;
         if (isWatching && !vmsOf(host).equals(host.lastList)) {
             listGuests(host);
         }
@@ -153,7 +156,12 @@ final class HostAgents {
 
     /// Only a nested host lists its guests at once, because the outer one asks for the slot.
     private void move(Server guest, Server to) {
-        if (guest.host == null || !guest.up || !to.up || estate.hosts.contains(guest) || world.otherVms.hasCopy(guest) || to.startsGuestsAt > world.now) {
+        if (guest.host == null
+                || !guest.up
+                || !to.up
+                || estate.hosts.contains(guest)
+                || world.otherVms.hasCopy(guest)
+                || to.startsGuestsAt > world.now) {
             return;
         }
         world.log(guest, "moves to", to);
@@ -170,7 +178,7 @@ final class HostAgents {
         }
         boolean restart = command == null ? !update.isHotpatch() : command.restart();
         server.mayBeInterrupted = false;
- server.job = new Job(command, action, update, restart, world.now, world.now + dice.of(4, 12), true);
+        server.job = new Job(command, action, update, restart, world.now, world.now + dice.of(4, 12), true);
         if ((world.has(Feature.FAULTS) && dice.oneIn(10)) || !takeSlot(server)) {
             giveUp(server);
         } else {
@@ -201,7 +209,18 @@ final class HostAgents {
         Command command = server.job.command();
         endJob(server);
         if (isWithdrawn) {
-            NodeReport deferral = new NodeReport(server.number, ++server.seq, world.now, command.id(), command.kb(), Outcome.DEFERRED, null, 0, 0, 0, null);
+            NodeReport deferral = new NodeReport(
+                    server.number,
+                    ++server.seq,
+                    world.now,
+                    command.id(),
+                    command.kb(),
+                    Outcome.DEFERRED,
+                    null,
+                    0,
+                    0,
+                    0,
+                    null);
             ReportMeaning meaning = new ReportMeaning(ReportMeaning.ReportCode.WITHDRAWN, null, null);
             world.fleet.report(deferral.restated(command.id(), Outcome.DEFERRED, "withdrawn", meaning), true);
         } else if (command != null) {
@@ -256,7 +275,11 @@ final class HostAgents {
         for (Server guest : estate.guestsOf(server)) {
             if (guest.migrates()) {
                 guest.host = dice.find(
-                                estate.hosts, other -> other.cluster != null && !other.equals(server) && other.up && other.startsGuestsAt <= world.now)
+                                estate.hosts,
+                                other -> other.cluster != null
+                                        && !other.equals(server)
+                                        && other.up
+                                        && other.startsGuestsAt <= world.now)
                         .orElse(server);
             }
         }
@@ -290,7 +313,7 @@ final class HostAgents {
             report(server, null, Outcome.OFFLINE, null, null, null);
         }
         server.up = false;
- world.otherVms.on(server).forEach(vm -> vm.running = false);
+        world.otherVms.on(server).forEach(vm -> vm.running = false);
         server.upAt = Minutes.NEVER;
         estate.guestsOf(server).forEach(guest -> goDown(guest, fails || guest.migrates()));
     }

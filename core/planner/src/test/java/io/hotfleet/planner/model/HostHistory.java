@@ -34,8 +34,8 @@ public final class HostHistory {
     private final HostOperator operator;
     private final HostOracle oracle;
     private final HostAgents agents;
- private final GuestHold guestHold;
- private final GuestStartOracle starts;
+    private final GuestHold guestHold;
+    private final GuestStartOracle starts;
     private final int undoStep;
     private int idleSteps;
 
@@ -45,9 +45,9 @@ public final class HostHistory {
         estate = world.estate;
         dice = world.dice;
         guestHold = new GuestHold(world);
- starts = new GuestStartOracle(world);
- operator = new HostOperator(world, guestHold, starts);
- oracle = new HostOracle(world, operator, starts);
+        starts = new GuestStartOracle(world);
+        operator = new HostOperator(world, guestHold, starts);
+        oracle = new HostOracle(world, operator, starts);
         agents = new HostAgents(world, operator, oracle);
         // With another installer, Hotfleet removes nothing.
         undoStep = world.has(Feature.UNDO) && !world.has(Feature.EXTERNAL_INSTALLER) ? 8 + dice.below(50) : NO_STEP;
@@ -64,9 +64,9 @@ public final class HostHistory {
                 step(step++);
             }
             estate.hosts.forEach(agents::listGuests);
- world.fleet.move(Duration.ofMinutes(1));
- world.now++;
- oracle.checkEnd();
+            world.fleet.move(Duration.ofMinutes(1));
+            world.now++;
+            oracle.checkEnd();
             return world.log;
         } catch (RuntimeException e) {
             throw new AssertionError(
@@ -79,7 +79,9 @@ public final class HostHistory {
     }
 
     private boolean isSettled() {
-        return world.isIdle() && estate.servers.stream().noneMatch(server -> server.isHeld) && oracle.unfinished().isEmpty();
+        return world.isIdle()
+                && estate.servers.stream().noneMatch(server -> server.isHeld)
+                && oracle.unfinished().isEmpty();
     }
 
     private void create(FleetUnderTest.Factory store) {
@@ -110,7 +112,11 @@ public final class HostHistory {
                 List.of(broad),
                 List.of(new Policy.Ring("pilot", 40, 8), broad),
                 List.of(hosts.withoutPilots(), broad)));
-        return new Policy(null, null, dice.of(0, 8), world.has(Feature.GUEST_HOLD) ? List.of(hosts.withoutPilots(), broad) : rings)
+        return new Policy(
+                        null,
+                        null,
+                        dice.of(0, 8),
+                        world.has(Feature.GUEST_HOLD) ? List.of(hosts.withoutPilots(), broad) : rings)
                 .with(PolicySetting.ZONE, "UTC")
                 .with(PolicySetting.FAILURE_GATE, FailureGate.AUTO)
                 .with(PolicySetting.INSTALLER, world.has(Feature.EXTERNAL_INSTALLER) ? Policy.Installer.EXTERNAL : null)
@@ -177,12 +183,12 @@ public final class HostHistory {
         long next = nextMinute();
         world.fleet.move(Duration.ofMinutes(next - world.now));
         world.now = next;
- world.step = step;
+        world.step = step;
         agents.beforeRound();
         if (step >= EVENTFUL_STEPS) {
             agents.endFaults();
             operator.liftRestrictions();
- guestHold.liftAtRest();
+            guestHold.liftAtRest();
         } else if (step > 0) {
             agents.happen(dice.pick(estate.servers));
             operator.happen();
@@ -211,7 +217,7 @@ public final class HostHistory {
         boolean mayWorkEarly =
                 world.hasAny(Feature.EXPEDITES, Feature.REQUESTS) && (idleSteps < 8 || oracle.awaitsRequestedRestart());
         boolean isBroken = estate.hosts.stream().anyMatch(host -> host.startsGuestsAt > world.now);
- boolean skips = idleSteps > 0 && !mayWorkEarly && !isBroken && !world.isWindowOpen();
+        boolean skips = idleSteps > 0 && !mayWorkEarly && !isBroken && !world.isWindowOpen();
         return Math.max(
                 world.now + STEP_MINUTES, skips ? world.window.at(world.now).start() : 0);
     }

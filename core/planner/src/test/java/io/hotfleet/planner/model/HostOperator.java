@@ -1,6 +1,5 @@
 package io.hotfleet.planner.model;
 
-import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
@@ -12,6 +11,7 @@ import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.model.HostWorld.Feature;
 import io.hotfleet.planner.model.VirtualEstate.Job;
 import io.hotfleet.planner.model.VirtualEstate.Server;
+import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.MachineRequest;
@@ -36,8 +36,8 @@ final class HostOperator {
 
     private final HostWorld world;
     private final Dice dice;
- private final GuestHold guestHold;
- private final GuestStartOracle starts;
+    private final GuestHold guestHold;
+    private final GuestStartOracle starts;
     private final List<Consent> consents = new ArrayList<>();
     /// The machines whose restart is requested, and has not happened.
     final Set<Server> toRestart = new HashSet<>();
@@ -48,9 +48,13 @@ final class HostOperator {
 
     private boolean isPaused;
     private Pause pause = Pause.NONE;
- private int decisions;
+    private int decisions;
 
- private enum Pause { NONE, FLEET, ROLLOUT }
+    private enum Pause {
+        NONE,
+        FLEET,
+        ROLLOUT
+    }
 
     /// A permission to work outside the window.
     ///
@@ -58,8 +62,8 @@ final class HostOperator {
     private record Consent(List<Server> servers, Predicate<Job> covers, Freeze passed) {}
 
     HostOperator(HostWorld world, GuestHold guestHold, GuestStartOracle starts) {
- this.guestHold = guestHold;
- this.starts = starts;
+        this.guestHold = guestHold;
+        this.starts = starts;
         this.world = world;
         this.dice = world.dice;
     }
@@ -109,7 +113,9 @@ final class HostOperator {
     /// Sometimes accepts a guest that keeps its host waiting, or a host whose guests stay off.
     void answerProblems() {
         for (Server server : world.estate.servers) {
-            if (world.has(Feature.SLOW_GUESTS) && world.namedIn(ProblemKind.GUEST_OVERDUE).contains(server.name) && dice.oneIn(4)) {
+            if (world.has(Feature.SLOW_GUESTS)
+                    && world.namedIn(ProblemKind.GUEST_OVERDUE).contains(server.name)
+                    && dice.oneIn(4)) {
                 server.mayBeInterrupted |= accept(server);
             } else if (starts.counts(server) && dice.oneIn(8) && accept(server)) {
                 starts.accepted(server);
@@ -124,12 +130,14 @@ final class HostOperator {
 
     /// Whether a pause keeps the machine's job from changing it.
     boolean pauses(Server server) {
-        return pause == Pause.FLEET || (pause == Pause.ROLLOUT && world.undone == null && server.job.action() == Command.Action.INSTALL);
+        return pause == Pause.FLEET
+                || (pause == Pause.ROLLOUT && world.undone == null && server.job.action() == Command.Action.INSTALL);
     }
 
     private void togglePause() {
         if (pause == Pause.NONE) {
-            boolean isOfRollout = dice.oneIn(2) && world.fleet.steer(world.rollout(), FleetUnderTest.Action.PAUSE, List.of());
+            boolean isOfRollout =
+                    dice.oneIn(2) && world.fleet.steer(world.rollout(), FleetUnderTest.Action.PAUSE, List.of());
             pause = isOfRollout ? Pause.ROLLOUT : Pause.FLEET;
             if (!isOfRollout) {
                 world.fleet.setPaused(true);
@@ -210,9 +218,9 @@ final class HostOperator {
     }
 
     private void toggleHold(Server server) {
- if (guestHold.covers(server)) {
- return;
- }
+        if (guestHold.covers(server)) {
+            return;
+        }
         server.isHeld = !server.isHeld;
         world.log(server, "on hold:", server.isHeld);
         if (server.isHeld) {

@@ -3,18 +3,17 @@ package io.hotfleet.planner.model;
 import static io.hotfleet.planner.model.Violation.check;
 
 import io.hotfleet.planner.machine.Command;
-import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.model.HostWorld.Feature;
 import io.hotfleet.planner.model.VirtualEstate.Job;
 import io.hotfleet.planner.model.VirtualEstate.Server;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// The manual's rules for hosts, checked against the true placement. It calls none of the engine's rules.
 record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle starts) {
@@ -22,8 +21,8 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
     private static final int UNNOTICED_MINUTES = World.HEARTBEAT_MINUTES;
 
     /// What a freeze, hold, pause or restore shows. Each also makes an agent return a command that it has begun.
-    private static final Set<ProblemKind> WAITS =
-            Set.of(ProblemKind.BLOCKED, ProblemKind.HELD, ProblemKind.RESTORED, ProblemKind.PAUSED, ProblemKind.DEFERRED);
+    private static final Set<ProblemKind> WAITS = Set.of(
+            ProblemKind.BLOCKED, ProblemKind.HELD, ProblemKind.RESTORED, ProblemKind.PAUSED, ProblemKind.DEFERRED);
 
     /// The machine goes down now, with Hotfleet's permission.
     void checkRestart(Server machine) {
@@ -50,7 +49,11 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
                     "no guest node goes down while a peer is paused",
                     machine,
                     guest);
-            check(!guest.up || guest.job == null || guest.mayBeInterrupted, "a host waits for its guests", machine, guest);
+            check(
+                    !guest.up || guest.job == null || guest.mayBeInterrupted,
+                    "a host waits for its guests",
+                    machine,
+                    guest);
             check(!guest.up || !guest.isHeld, "a hold on a running guest holds its host", machine, guest);
             check(
                     !guest.up || !operator.isFrozen(guest) || operator.permitsDuringFreeze(machine),
@@ -64,7 +67,7 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
                 "a freeze stops a restart",
                 machine);
         starts.restarting(machine);
- if (down.size() > 1) {
+        if (down.size() > 1) {
             noteRestartOfHost(machine);
         }
     }
@@ -86,7 +89,7 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
     void checkBegin(Server machine) {
         Job job = machine.job;
         check(!machine.isHeld && !operator.awaitsState(machine), "a held machine begins nothing", machine);
- check(!operator.pauses(machine), "nothing begins in a pause", machine);
+        check(!operator.pauses(machine), "nothing begins in a pause", machine);
         check(
                 world.isWindowOpen() || operator.permitsOutsideWindow(machine),
                 "work begins only in the window",
@@ -116,7 +119,9 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
         VirtualEstate estate = world.estate;
         for (Server host : estate.hosts) {
             check(
-                    !starts.counts(host) || !host.has.equals(machine.due) || !world.ringOf(host).equals("pilot"),
+                    !starts.counts(host)
+                            || !host.has.equals(machine.due)
+                            || !world.ringOf(host).equals("pilot"),
                     "a pilot whose guests stay off holds its update",
                     machine,
                     host);
@@ -141,18 +146,24 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
     /// For an agent that is about to start its installer.
     void checkStep(Server machine, FleetUnderTest.StepVerdict result) {
         Job job = machine.job;
-        boolean isUndone = job.action() == Command.Action.INSTALL && job.update().equals(world.undone);
+        boolean isUndone =
+                job.action() == Command.Action.INSTALL && job.update().equals(world.undone);
         boolean isStopped = operator.pauses(machine) || machine.isHeld || isUndone;
         if (result == FleetUnderTest.StepVerdict.GRANTED) {
             check(!isStopped, "no installer begins after a stop", machine);
         } else if (result == FleetUnderTest.StepVerdict.WITHDRAWN) {
             world.coverage.judged(Coverage.Rule.HOST_WITHDRAWAL);
-            check(isStopped || !isHealthyMonth() || world.has(Feature.RESTORE), "only a stop withdraws a command", machine);
+            check(
+                    isStopped || !isHealthyMonth() || world.has(Feature.RESTORE),
+                    "only a stop withdraws a command",
+                    machine);
         }
     }
 
     private boolean isHealthyMonth() {
-        return !world.hasAny(Feature.FAULTS, Feature.MOVES, Feature.BROKEN_HOSTS) && world.undone == null && world.estate.servers.stream().noneMatch(server -> server.mayBeInterrupted);
+        return !world.hasAny(Feature.FAULTS, Feature.MOVES, Feature.BROKEN_HOSTS)
+                && world.undone == null
+                && world.estate.servers.stream().noneMatch(server -> server.mayBeInterrupted);
     }
 
     void checkProblems() {
@@ -178,9 +189,12 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
         boolean mayWaitForOperator = world.hasAny(Feature.FREEZES, Feature.RESTORE, Feature.PAUSES, Feature.GUEST_HOLD);
         for (Problem problem : world.problems()) {
             boolean isAboutSlowGuest = world.has(Feature.SLOW_GUESTS)
-                    && (problem.kind() == ProblemKind.GUEST_OVERDUE || problem.id().equals("NODE_REPORT"));
+                    && (problem.kind() == ProblemKind.GUEST_OVERDUE
+                            || problem.id().equals("NODE_REPORT"));
             check(
-                    problem.kind() == ProblemKind.HOST_HELD || isAboutSlowGuest || (mayWaitForOperator && WAITS.contains(problem.kind())),
+                    problem.kind() == ProblemKind.HOST_HELD
+                            || isAboutSlowGuest
+                            || (mayWaitForOperator && WAITS.contains(problem.kind())),
                     "a healthy month raises no alarm",
                     problem);
         }

@@ -1,10 +1,10 @@
 package io.hotfleet.planner.model;
 
-import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.model.VirtualEstate.Server;
 import io.hotfleet.planner.problem.Problem;
+import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.rollout.Rollout;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ final class HostWorld {
     final VirtualEstate estate;
     final Set<Feature> features = EnumSet.allOf(Feature.class);
     final OtherVms otherVms;
- final Vendor vendor = new Vendor();
+    final Vendor vendor = new Vendor();
     final Coverage coverage = new Coverage();
     final List<String> log = new ArrayList<>();
     /// Null if the machines can be updated at any time.
@@ -70,20 +70,20 @@ final class HostWorld {
     FleetUnderTest fleet;
     Policy policy;
     long now;
- int step;
+    int step;
     /// Null unless an operator has undone an update.
     Update undone;
 
     private List<Problem> problems;
- private long listedAt;
+    private long listedAt;
 
- HostWorld(long seed) {
+    HostWorld(long seed) {
         dice = new Dice(seed);
         estate = new VirtualEstate(dice);
         features.removeIf(feature -> !dice.oneIn(feature.oneIn));
         window = has(Feature.WINDOW) ? MaintenanceWindow.parse("saturday 22:00 6 UTC") : null;
         otherVms = new OtherVms(this);
- for (int months = has(Feature.HOTPATCH_MONTH) ? 2 : 4; months > 0; months--) {
+        for (int months = has(Feature.HOTPATCH_MONTH) ? 2 : 4; months > 0; months--) {
             vendor.publishMonth();
         }
         now = vendor.newest().appears + 60;
@@ -123,7 +123,7 @@ final class HostWorld {
     }
 
     /// As they were at the first call in this step, which follows its round.
- List<Problem> problems() {
+    List<Problem> problems() {
         if (listedAt != now) {
             listedAt = now;
             problems = fleet.with(Problems::of);

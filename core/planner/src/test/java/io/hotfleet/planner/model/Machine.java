@@ -80,9 +80,9 @@ final class Machine {
     String claim;
 
     /// Whether a file has pruned the cluster that its agent names.
- boolean hasLostCluster;
+    boolean hasLostCluster;
 
- boolean outsideCluster;
+    boolean outsideCluster;
     boolean vbsStopped;
 
     MaintenanceWindow window;

@@ -379,7 +379,9 @@ final class Oracle {
                     node);
         }
         check(!world.isNeededForQuorum(machine), "no restart loses quorum", machine);
-        if (machine.hasLostCluster && machine.cluster == null && !world.partners(machine).isEmpty()) {
+        if (machine.hasLostCluster
+                && machine.cluster == null
+                && !world.partners(machine).isEmpty()) {
             world.coverage.judged(Coverage.Rule.CLAIM_AFTER_PRUNE);
         }
         for (Machine partner : world.partners(machine)) {

@@ -41,10 +41,10 @@ final class RoleOracle {
     }
 
     void reportFacts(Machine machine) {
- reportFacts(machine, null);
- }
+        reportFacts(machine, null);
+    }
 
- void reportFacts(Machine machine, String hardwareId) {
+    void reportFacts(Machine machine, String hardwareId) {
         world.fleet.reportFacts(
                 machine.number,
                 new Membership.Reported(

@@ -52,13 +52,16 @@ record StopOracle(World world) {
         }
         // A baseline and an other update can belong to the rollout of any month.
         Update update = machine.work.update();
-        boolean hasOneRollout = hasRollout && !update.equals(update.baseline) && command.otherKbs().isEmpty();
+        boolean hasOneRollout = hasRollout
+                && !update.equals(update.baseline)
+                && command.otherKbs().isEmpty();
         return (hasOneRollout ? isHalted(update) : !world.halted.isEmpty())
                 || !world.blocked.isEmpty()
                 || (world.policy.needsApproval() && !(hasOneRollout && world.approved.contains(update.rollout)))
                 || world.suspicions.mayExist()
                 || world.rollouts().stream()
-                        .anyMatch(rollout -> rollout.state().name() == RolloutState.Name.STOPPED || rollout.failedHealthCheck())
+                        .anyMatch(rollout ->
+                                rollout.state().name() == RolloutState.Name.STOPPED || rollout.failedHealthCheck())
                 || world.machines.stream()
                         .anyMatch(any -> !any.evidence.isEmpty() || !any.failed.isEmpty() || world.isMissing(any));
     }

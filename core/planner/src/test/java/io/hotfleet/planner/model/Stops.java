@@ -26,7 +26,8 @@ record Stops(Simulation simulation, World world, Dice dice) {
             case 2 -> during(() -> operator.block(update), () -> operator.unblock(update));
             case 3 -> during(() -> crashAll(update), () -> operator.steer(update.rollout, Action.RESUME, List.of()));
             default -> {
-                String rollout = dice.oneIn(3) ? dice.pick(world.rollouts()).key().id().value() : update.rollout;
+                String rollout =
+                        dice.oneIn(3) ? dice.pick(world.rollouts()).key().id().value() : update.rollout;
                 during(
                         () -> operator.steer(rollout, dice.oneIn(6) ? Action.ABORT : Action.PAUSE, List.of()),
                         () -> operator.steer(rollout, Action.RESUME, List.of()));

@@ -1,8 +1,8 @@
 package io.hotfleet.planner.model;
 
-import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.machine.Command;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -105,11 +105,18 @@ final class VirtualEstate {
     /// @param command null if another tool does the work
     /// @param update null for a plain restart
     /// @param installedAt when it has installed, or else downloaded
-    record Job(Command command, Command.Action action, Update update, boolean restart, long begun, long installedAt, boolean isDownloading) {
- Job installingUntil(long minute) {
- return new Job(command, action, update, restart, begun, minute, false);
- }
- }
+    record Job(
+            Command command,
+            Command.Action action,
+            Update update,
+            boolean restart,
+            long begun,
+            long installedAt,
+            boolean isDownloading) {
+        Job installingUntil(long minute) {
+            return new Job(command, action, update, restart, begun, minute, false);
+        }
+    }
 
     enum Kind {
         CLUSTER,
