@@ -149,6 +149,10 @@ public final class UnitDecider {
     /// the unit's decision.
     public long nextChange(UnitSnapshot unit, long minute) {
         long next = timing.nextChange(unit, minute);
+        if (unit.hasRequests() && rules.soaked(unit) > minute) {
+            // Expedited work can pass the soak and then wait for its turn, which hides the wait of the requested work.
+            next = Math.min(next, rules.soaked(unit));
+        }
         for (int i = 0; i < unit.nodes().size(); i++) {
             next = Math.min(
                     next,
