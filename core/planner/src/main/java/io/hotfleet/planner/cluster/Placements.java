@@ -1,5 +1,7 @@
 package io.hotfleet.planner.cluster;
 
+import java.util.stream.Stream;
+import java.util.OptionalLong;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.planner.cluster.Dependencies.Place;
@@ -134,6 +136,17 @@ public final class Placements {
     public boolean isReportedRunning(int machine) {
         return hostsOf(machine).stream()
                 .anyMatch(guest -> guest.report() != null && guest.report().running());
+    }
+
+    /// Whether it has stopped on the host where it ran last. A former host's older report may still have it running,
+    /// because no list withdraws a guest while that host restarts.
+    public boolean hasStoppedAfterMove(int machine) {
+        List<ReportedVm> reports =
+                hostsOf(machine).stream().flatMap(guest -> Stream.ofNullable(guest.report())).toList();
+        OptionalLong lastStart =
+                reports.stream().filter(ReportedVm::running).mapToLong(ReportedVm::sinceMs).max();
+        return lastStart.isPresent()
+                && reports.stream().anyMatch(vm -> !vm.running() && vm.ranMs() > lastStart.getAsLong());
     }
 
     /// Each of its hosts has to say so, because no other machine can know.

@@ -246,7 +246,7 @@ record Availability(RestartRules rules) {
         boolean lacksHeartbeats = rules.fleet().heartbeatSeconds() == null || isNeverSeen(machine);
         return lacksHeartbeats
                 && !placements().hostsOf(machine).isEmpty()
-                && placements().isReportedStopped(machine);
+                && (placements().isReportedStopped(machine) || placements().hasStoppedAfterMove(machine));
     }
 
     /// False if the machine is down, silent or has never been seen.

@@ -2,6 +2,9 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.RequestAction;
+import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.restart.FleetHold;
 import java.time.Duration;
@@ -80,6 +83,50 @@ class RareHostCombinationsTest extends HostStory {
 
         assertThat(slot("hv-1", "cau")).isEqualTo("HOLD");
         assertThat(slot("app-2", "cau")).isEqualTo("GRANTED");
+    }
+
+    @Test
+    void aGuestWithoutHeartbeatsThatStaysOffOnItsNewHostIsNotBackAlthoughItsFormerHostHadItRunning() {
+        heartbeatSeconds = null;
+        createReported();
+        register(null, List.of("spare"));
+        settle();
+        assertThat(slot("hv-1", "agent")).isEqualTo("GRANTED");
+        advance(MINUTES);
+        lists("spare", "dc-1");
+        lists("hv-1");
+        advance(MINUTES);
+        listsVms("spare", stopped("dc-1"));
+        finish("hv-1");
+        fleet.releaseSlot(number("hv-1"));
+        settle();
+
+        settle(Duration.ofMinutes(20));
+        assertThat(open()).isEmpty();
+
+        lists("spare", "dc-1");
+        settle();
+        assertThat(open()).containsExactly(SECOND_HOST);
+    }
+
+    @Test
+    void aRequestedRestartFollowsTheSoakWhileAnExpeditedPeerWaitsForItsGuest() {
+        inJanuary();
+        create(AUTO, "'clusterSoakMinutes': 10");
+        cluster("node", 2);
+        servers("app", 1);
+        lists("node-2", "app-1");
+        settle();
+        assertThat(slot("app-1", "agent")).isEqualTo("GRANTED");
+        finish("node-1");
+        steer(JANUARY).expedite(new Urgency(0, 600, false));
+        submit("now", RequestAction.RESTART, "node-1");
+        settle();
+        assertThat(open()).containsExactly("app-1" + RESTART);
+
+        settle(Duration.ofMinutes(10));
+
+        assertThat(command("node-1").action()).isEqualTo(Command.Action.FIX);
     }
 
     @Test
