@@ -18,8 +18,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// The contract of all live stores on PostgreSQL, and the model test's histories over REST. `-Dseed=17,25` runs
 /// those histories, and `-Dhotfleet.all-seeds` runs 300.
@@ -50,29 +50,29 @@ class PostgresLiveStateTest extends LiveStateContract {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void aHistoryGivesTheSameCommandsAsInMemory(long seed) {
-        traceOfBoth(seed);
+        traceOfBoth(History.of(seed));
     }
 
     /// A seed's history changes with the generator, so this takes the first one that has the event.
     @ParameterizedTest(name = "{0}")
-    @ValueSource(
-            strings = {
-                "has waited for the slot of a retired machine",
-                "loses its baseline",
-                "approvals are no longer required",
-                "the file is refused"
-            })
-    void aRareHistoryGivesTheSameCommandsAsInMemory(String event) {
-        traceOfBoth(LongStream.range(0, 5_000)
-                .filter(seed -> History.of(seed).trace(MemoryFleetUnderTest::hurrying).stream()
-                        .anyMatch(line -> line.contains(event)))
+    @CsvSource(delimiter = '|', textBlock = """
+            has waited for the slot of a retired machine | BEGIN REMOVE_MACHINE
+            loses its baseline                           | RUN UNDO_BY_KB
+            approvals are no longer required             | RUN CHANGE_POLICY
+            the file is refused                          | APPLY
+            is WITHDRAWN                                 | BEGIN PASS STOPS
+            prune the cluster                            | RUN PRUNED_CLUSTER
+            """)
+    void aRareHistoryGivesTheSameCommandsAsInMemory(String event, String causes) {
+        traceOfBoth(LongStream.range(0, 500)
+                .mapToObj(seed -> History.of(seed, List.of(causes.split(" "))))
+                .filter(history ->
+                        history.trace(MemoryFleetUnderTest::hurrying).stream().anyMatch(line -> line.contains(event)))
                 .findFirst()
                 .orElseThrow());
     }
 
-    private void traceOfBoth(long seed) {
-        History history = History.of(seed);
-
+    private void traceOfBoth(History history) {
         List<String> expected = history.trace(MemoryFleetUnderTest::hurrying);
         List<String> stored = history.trace(this::create);
 

@@ -1,7 +1,5 @@
 package io.hotfleet.planner.cluster;
 
-import java.util.stream.Stream;
-import java.util.OptionalLong;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.planner.cluster.Dependencies.Place;
@@ -9,10 +7,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -141,10 +141,13 @@ public final class Placements {
     /// Whether it has stopped on the host where it ran last. A former host's older report may still have it running,
     /// because no list withdraws a guest while that host restarts.
     public boolean hasStoppedAfterMove(int machine) {
-        List<ReportedVm> reports =
-                hostsOf(machine).stream().flatMap(guest -> Stream.ofNullable(guest.report())).toList();
-        OptionalLong lastStart =
-                reports.stream().filter(ReportedVm::running).mapToLong(ReportedVm::sinceMs).max();
+        List<ReportedVm> reports = hostsOf(machine).stream()
+                .flatMap(guest -> Stream.ofNullable(guest.report()))
+                .toList();
+        OptionalLong lastStart = reports.stream()
+                .filter(ReportedVm::running)
+                .mapToLong(ReportedVm::sinceMs)
+                .max();
         return lastStart.isPresent()
                 && reports.stream().anyMatch(vm -> !vm.running() && vm.ranMs() > lastStart.getAsLong());
     }

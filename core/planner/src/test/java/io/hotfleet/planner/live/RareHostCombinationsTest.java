@@ -2,10 +2,10 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.planner.machine.Command;
-import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.action.Urgency;
+import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.restart.FleetHold;
 import java.time.Duration;
 import java.util.List;

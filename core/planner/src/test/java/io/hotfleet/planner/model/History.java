@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 /// A random fleet and a sequence of events, both determined by a seed.
 public final class History {
     private static final int EVENTS = 40;
-    private static final int CALM_PERCENT = 40;
+    private static final int CALM_PERCENT = 50;
     private static final int CALM_EVENTS = 30;
+    private static final int SHORT_EVENTS = 10;
 
     /// What a history has beside its events. Each feature is drawn on its own, so that any two can meet.
     private enum Feature {
@@ -62,13 +63,13 @@ public final class History {
     }
 
     /// Most histories omit many kinds of event, so that the others meet more often. A calm one has only those that
-    /// keep a fleet going, so that few of its machines are excused from a rule.
+    /// keep a fleet going, and half as many features, so that few of its machines are excused from a rule.
     public static History of(long seed) {
         Dice dice = new Dice(~seed);
         boolean isCalm = dice.below(100) < CALM_PERCENT;
         int rarity = dice.of(1, 2, 2, 4);
         Set<Feature> features = EnumSet.allOf(Feature.class);
-        features.removeIf(feature -> !dice.oneIn(feature.oneIn));
+        features.removeIf(feature -> !dice.oneIn(isCalm ? 2 * feature.oneIn : feature.oneIn));
         List<Event.Kind> kinds = Stream.of(Event.Kind.values())
                 .filter(kind -> isCalm ? kind.isCalm() : kind.isBasic() || dice.oneIn(rarity))
                 .flatMap(kind -> Collections.nCopies(kind.weight * (kind.isBasic() ? 2 : 1 + rarity), kind).stream())
@@ -78,6 +79,22 @@ public final class History {
                 features,
                 Stream.generate(() -> new Event(dice.pick(kinds), dice.seed()))
                         .limit(isCalm ? CALM_EVENTS : EVENTS)
+                        .toList());
+    }
+
+    /// A short history of only some kinds of event and features, so that what they can cause happens in most seeds.
+    public static History of(long seed, List<String> names) {
+        Dice dice = new Dice(~seed);
+        Set<Feature> features = EnumSet.allOf(Feature.class);
+        features.removeIf(feature -> !names.contains(feature.name()));
+        List<Event.Kind> kinds = Stream.of(Event.Kind.values())
+                .filter(kind -> names.contains(kind.name()))
+                .toList();
+        return new History(
+                seed,
+                features,
+                Stream.generate(() -> new Event(dice.pick(kinds), dice.seed()))
+                        .limit(SHORT_EVENTS)
                         .toList());
     }
 

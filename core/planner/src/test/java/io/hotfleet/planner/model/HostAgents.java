@@ -46,6 +46,13 @@ final class HostAgents {
         estate.hosts.forEach(this::listGuests);
     }
 
+    /// Without heartbeats, only a report shows that a machine is up after a withdrawn restart.
+    void reportIdle() {
+        estate.servers.stream()
+                .filter(server -> server.up && server.job == null)
+                .forEach(server -> report(server, null, Outcome.ONLINE, null, null, null));
+    }
+
     /// Machines boot, send heartbeats, and state their updates after a restore.
     void beforeRound() {
         estate.servers.forEach(this::bootIfDue);

@@ -196,6 +196,9 @@ public final class HostHistory {
         if (step == undoStep) {
             operator.undo();
         }
+        if (step % 15 == 0 && step > EVENTFUL_STEPS && world.has(Feature.NO_HEARTBEATS)) {
+            agents.reportIdle();
+        }
         if (step % 15 == 0) {
             estate.hosts.forEach(agents::listGuests);
         }

@@ -120,7 +120,7 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
         for (Server host : estate.hosts) {
             check(
                     !starts.counts(host)
-                            || !host.has.equals(machine.due)
+                            || !host.has.equals(machine.job.update())
                             || !world.ringOf(host).equals("pilot"),
                     "a pilot whose guests stay off holds its update",
                     machine,
@@ -128,7 +128,7 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
         }
         List<Server> own = estate.downWith(machine);
         for (Server harmed : estate.servers) {
-            if (!harmed.isHarmed || !harmed.has.equals(machine.due)) {
+            if (!harmed.isHarmed || !harmed.has.equals(machine.job.update())) {
                 continue;
             }
             List<Server> theirs = estate.downWith(harmed);
@@ -171,7 +171,10 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
             if (world.namedIn(ProblemKind.GUEST_OVERDUE).contains(guest.name)) {
                 world.coverage.judged(Coverage.Rule.SLOW_GUEST);
                 check(guest.isSlow || !isHealthyMonth(), "only a slow guest is overdue", guest);
-                check(!guest.mayBeInterrupted || world.has(Feature.FAULTS), "accepting a guest ends the wait", guest);
+                check(
+                        !guest.mayBeInterrupted || world.hasAny(Feature.FAULTS, Feature.BROKEN_HOSTS),
+                        "accepting a guest ends the wait",
+                        guest);
             }
         }
         if (world.otherVms.copy != null && !world.otherVms.misleads() && isHealthyMonth()) {
@@ -190,6 +193,7 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
         for (Problem problem : world.problems()) {
             boolean isAboutSlowGuest = world.has(Feature.SLOW_GUESTS)
                     && (problem.kind() == ProblemKind.GUEST_OVERDUE
+                            || problem.kind() == ProblemKind.STALLED
                             || problem.id().equals("NODE_REPORT"));
             check(
                     problem.kind() == ProblemKind.HOST_HELD
