@@ -16,12 +16,15 @@ import org.jspecify.annotations.NullMarked;
 /// cluster, or in another case or domain. It would go down beside its partners, while its vote counts as up.
 @NullMarked
 record ListedNodes(Transaction transaction, FleetRow fleet) {
+    // How a database folds letters outside ASCII depends on its locale, so all such names are compared in Java.
     private static final String LISTED = """
             select node, name from cluster, unnest(nodes) node
-            where fleet = $1 and lower(split_part(node, '.', 1) collate "default") = any($2)""";
+            where fleet = $1
+              and (lower(split_part(node, '.', 1) collate "C") = any($2) or octet_length(node) > length(node))""";
     private static final String ENTERED = """
             select name, '' from machine
-            where fleet = $1 and lower(split_part(name, '.', 1) collate "default") = any($2)""";
+            where fleet = $1
+              and (lower(split_part(name, '.', 1) collate "C") = any($2) or octet_length(name) > length(name))""";
 
     private record Host(String name, String cluster) {}
 
