@@ -417,6 +417,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                 && span.end() <= reader.minute()
                 && state.restedFrom() < span.start()
                 && !wasSupersededSince(span.start())
+                && !wasOnHoldSince(span.start())
                 && FreezeCalendar.of(reader.in().policy())
                         .during(unit.ring(), span.start(), span.end())
                         .isEmpty()
@@ -426,6 +427,12 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
         return missed
                 ? plain(ProblemKind.WINDOW_MISSED, ProblemText.CAUSE_WINDOW_MISSED, ProblemText.DO_READ_LOG, span.end())
                 : Optional.empty();
+    }
+
+    /// A report also moves the unit's time into the window, although a hold may have kept every command from it.
+    private boolean wasOnHoldSince(long minute) {
+        Mark.Event ended = node().marks().first(Mark.Kind.WINDOW_HELD);
+        return ended != null && ended.at() >= minute;
     }
 
     /// Whether an agent of the unit has returned its command, because only a later release was offered.

@@ -2,6 +2,8 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.ActionKind;
@@ -229,6 +231,25 @@ class RareWaitsTest extends FleetStory {
         settle(MONTH);
 
         assertThat(work()).containsExactly("web-1 " + MARCH_CUMULATIVE + " restart");
+    }
+
+    @Test
+    void aWindowThatAHoldHasTakenIsNotBlamedOnTheAgent() {
+        inJanuary();
+        window = MaintenanceWindow.parse("wednesday 13:00 6 UTC");
+        create(AUTO);
+        servers("web", 1);
+        fleet.hold(new FleetHold("audit", null, null, null, "audit", now, null, "web-1").lettingRingsContinue(true));
+        settle();
+        settle(Duration.ofHours(2));
+        report("web-1", Outcome.ONLINE, OLD, "present");
+        settle(Duration.ofMinutes(290));
+        fleet.lift("audit");
+        settle();
+
+        settle(Duration.ofHours(1));
+
+        assertThat(problems()).noneMatch(key -> key.startsWith("WINDOW_MISSED"));
     }
 
     private List<String> rolloutsOffered(String problem, ActionKind kind) {
