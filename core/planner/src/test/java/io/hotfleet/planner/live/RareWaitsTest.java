@@ -2,12 +2,11 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.domain.fleet.MaintenanceWindow;
-import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Freeze;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.Holds;
@@ -20,6 +19,7 @@ import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.restart.FleetHold;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;

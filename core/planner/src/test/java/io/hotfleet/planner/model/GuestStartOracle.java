@@ -56,7 +56,7 @@ final class GuestStartOracle {
         }
         Restart restart = new Restart();
         world.estate.guestsOf(host).stream()
-                .filter(guest -> guest.up && !guest.migrates())
+                .filter(guest -> (guest.up || isStarting(guest)) && !guest.migrates())
                 .forEach(guest -> restart.areOff.add(() -> !guest.up));
         world.otherVms.on(host).stream()
                 .filter(vm -> vm.running && !vm.staysOff)
@@ -64,7 +64,13 @@ final class GuestStartOracle {
         Restart earlier = restarts.put(host, restart);
         restart.mayCount = earlier != null && earlier.mayCount;
         restart.isCertain = host.job.action() == Command.Action.INSTALL
+                && world.estate.guestsOf(host).stream().noneMatch(GuestStartOracle::isStarting)
                 && !world.hasAny(Feature.FAULTS, Feature.MOVES, Feature.RESTORE, Feature.UNDO, Feature.COPY);
+    }
+
+    /// Whether only its host's previous restart keeps it off.
+    private static boolean isStarting(Server guest) {
+        return !guest.up && guest.upAt == guest.host.bootedAt + guest.startDelay;
     }
 
     void accepted(Server host) {
