@@ -10,13 +10,17 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.message.SetupText;
+import io.hotfleet.inventory.merge.RingCells;
 import io.hotfleet.inventory.table.Column;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Everything that a set-up still lacks or doubts, and the options that settle it. What only the user knows is a
@@ -79,7 +83,10 @@ final class OpenPoints {
         String values = shown.stream()
                 .map(value -> "\"%s\" (%d)".formatted(value.text(), value.rows()))
                 .collect(Collectors.joining(", ", "", shown.size() < unknown.size() ? ", …" : ""));
-        String advice = ofEnvironments ? "; for test servers, add " + String.join(" ", answers) : "";
+        String advice = ofEnvironments
+                ? orderOf(shown, column) + "; for test servers, add " + String.join(" ", answers)
+                        + ", or else the same with =production"
+                : "";
         if (answers.stream().anyMatch(answer -> answer.contains("=" + SYSTEM))) {
             advice = "; if their versions differ, correct the cells, or pass an export of Active Directory as well";
         }
@@ -87,6 +94,28 @@ final class OpenPoints {
         if (!ofEnvironments) {
             options.addAll(answers);
         }
+    }
+
+    /// What happens to the servers of environments that are not understood.
+    private String orderOf(List<TableMapping.Value> unknown, TableMapping.Column column) {
+        List<String> groups =
+                proposal.groups().stream().map(SetupProposal.PatchGroup::name).toList();
+        Function<TableMapping.Value, Stream<Integer>> places =
+                value -> RingCells.rings(groups, value.text()).stream().map(groups::indexOf);
+        Optional<Integer> production = column.values().stream()
+                .filter(value -> value.meaning().equals(TableAnswers.PRODUCTION))
+                .flatMap(places)
+                .min(Integer::compare);
+        if (production.isEmpty()) {
+            return "; until you answer, these do not count as test servers";
+        }
+        return unknown.stream()
+                .flatMap(places)
+                .map(place -> groups.get(place)
+                        + (place < production.get()
+                                ? " is ordered before production, like test servers"
+                                : " is ordered after production, and tests no update for it"))
+                .collect(Collectors.joining("; ", "; until you answer, each is a patch group of its own: ", ""));
     }
 
     /// A column of states in another language leaves out every row.
@@ -143,7 +172,17 @@ final class OpenPoints {
         List<String> withoutSystem = doubts.stream()
                 .filter(row -> row.lacksProduct() && !row.lacksEdition())
                 .map(Omission::subject)
+                .collect(Collectors.toCollection(ArrayList::new));
+        List<String> sections = proposal.mapping().tables().stream()
+                .flatMap(table -> table.rows().stream())
+                .filter(row -> proposal.machines() > 0 && row.looksLikeSectionHeading())
+                .map(TableMapping.Row::machine)
                 .toList();
+        if (withoutSystem.removeAll(sections)) {
+            lines.add(
+                    "these rows look like section headings, because their other cells are empty: %s; --leave-out-doubtful leaves them out"
+                            .formatted(ChangeWords.names(sections, rowsMax)));
+        }
         if (!withoutSystem.isEmpty()) {
             lines.add(
                     "no column shows the Windows version of %s; map one with --column product=HEADING, add a column OS with cells such as \"Windows Server 2025\", or pass an export of Active Directory as well"

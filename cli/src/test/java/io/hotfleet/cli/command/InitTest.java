@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,49 @@ class InitTest {
                 .asString()
                 .contains("\"Windows\" (2)");
         assertThat(lines.getLast()).contains("--value 'OS: Windows=SYSTEM'");
+    }
+
+    @Test
+    void anUnknownEnvironmentIsShownWithItsPlaceInTheOrder() throws IOException {
+        String table = Files.writeString(folder.resolve("servers.csv"), """
+                        Name;OS;Entorno
+                        a1;Win2019;Production
+                        b1;Win2019;Production
+                        c1;Win2019;Pruebas
+                        """).toString();
+        Function<String, String> printed = rings -> String.join(
+                "\n",
+                run(
+                                "init",
+                                "-",
+                                "--zone=UTC",
+                                "--from",
+                                table,
+                                "--window=sat 22:00-04:00",
+                                "--accept-proposals",
+                                "--rings=" + rings)
+                        .err());
+
+        assertThat(printed.apply("Pruebas,Production"))
+                .contains("Pruebas is ordered before production", "--value 'Entorno: Pruebas=test'");
+        assertThat(printed.apply("Production,Pruebas")).contains("Pruebas is ordered after production");
+    }
+
+    @Test
+    void sectionHeadingsAreNotCalledServersWithoutAVersion() throws IOException {
+        String table = Files.writeString(folder.resolve("servers.csv"), """
+                        Name;OS;Window;Owner
+                        Databases;;;
+                        db1;Win2019;sat 22:00-04:00;IT
+                        """).toString();
+
+        assertThat(String.join(
+                        "\n", run("init", "-", "--zone=UTC", "--from", table).err()))
+                .contains("look like section headings, because their other cells are empty: Databases")
+                .doesNotContain("no column shows the Windows version");
+        assertThat(run("init", "-", "--zone=UTC", "--from", table, "--leave-out-doubtful")
+                        .exitCode())
+                .isZero();
     }
 
     @Test

@@ -24,9 +24,6 @@ public record SheetView(String id, TableMapping.Table table, List<ColumnView> co
     /// In a wider table, such as a tool's export, the columns that are read come first.
     private static final int COLUMNS_IN_OWN_ORDER_MAX = 12;
 
-    /// In a narrower table, a row with one cell is rather a server whose other cells are missing.
-    private static final int SECTIONED_COLUMNS_MIN = 4;
-
     private static final int HEADER_CELLS_SHOWN = 3;
     private static final int HEADER_CHARS_SHOWN = 40;
 
@@ -39,9 +36,7 @@ public record SheetView(String id, TableMapping.Table table, List<ColumnView> co
         }
 
         public boolean looksLikeSectionHeading() {
-            return row.outcome() == Outcome.DOUBTFUL
-                    && cells.size() >= SECTIONED_COLUMNS_MIN
-                    && cells.stream().filter(cell -> !cell.text().isBlank()).count() == 1;
+            return row.looksLikeSectionHeading();
         }
 
         /// Null if the user has left the row out by its name, which needs no explanation.

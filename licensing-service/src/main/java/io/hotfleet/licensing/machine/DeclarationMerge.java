@@ -34,8 +34,8 @@ import org.jspecify.annotations.NullMarked;
 final class DeclarationMerge {
 
     /// The facts that the onboarding script cannot measure, or measures only in part.
-    private static final Set<Fact> NOT_MEASURED =
-            EnumSet.of(Fact.LICENCE, Fact.OPT_IN, Fact.IMAGE, Fact.PATCH_MODE, Fact.EXTENSION, Fact.ROLES);
+    private static final Set<Fact> NOT_MEASURED = EnumSet.of(
+            Fact.LICENCE, Fact.OPT_IN, Fact.IMAGE, Fact.PATCH_MODE, Fact.EXTENSION, Fact.ROLES, Fact.PRODUCT_GUESSED);
 
     private static final Facts NEVER_DECLARED = new Facts(Map.of());
 
@@ -106,7 +106,12 @@ final class DeclarationMerge {
         String name = machine.id().value();
         Facts live = machine.timeline().at(now).facts();
         Facts before = previous.getOrDefault(machine.id(), NEVER_DECLARED);
-        Facts declared = partial ? completed(item.facts(), before) : item.facts();
+        // A guess says nothing new about the product of a registered machine.
+        Facts ofProduct = item.facts().isProductGuessed() ? before : item.facts();
+        Facts declared = (partial ? completed(item.facts(), before) : item.facts())
+                .with(Map.of(
+                        Fact.PRODUCT, ofProduct.value(Fact.PRODUCT),
+                        Fact.PRODUCT_GUESSED, ofProduct.value(Fact.PRODUCT_GUESSED)));
         declaredFacts.put(machine.id(), declared);
         Map<Fact, String> taken = live.changesTo(declared);
         taken.keySet().removeIf(fact -> {
@@ -115,6 +120,7 @@ final class DeclarationMerge {
             // patch-service lists the product and the update, and a fact that the files leave open is no conflict
             if (fact != Fact.KB
                     && fact != Fact.PRODUCT
+                    && fact != Fact.PRODUCT_GUESSED
                     && !(stays && item.facts().isUnknown(fact))) {
                 changes.compare(
                         Subject.MACHINE,

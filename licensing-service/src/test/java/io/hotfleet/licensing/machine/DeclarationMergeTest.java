@@ -62,6 +62,35 @@ class DeclarationMergeTest {
         assertThat(merge.declaredFacts).containsEntry(NAME, wanted);
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # before, declared, result
+            2019,     guess,    2019
+            2016,     guess,    2016
+            guess,    guess,    guess
+            guess,    2016,     2016
+            guess,    2019,     2019
+            """)
+    void aGuessedProductGivesWayToAKnownOne(String before, String declared, String result) {
+        Machine machine = new Machine(NAME, null, null, Timeline.from(THEN, server(before)));
+        List<Inventory.Told> told = List.of(new Inventory.Told(NAME, null, null, server(declared)));
+
+        for (boolean partial : List.of(false, true)) {
+            DeclarationMerge merge =
+                    new DeclarationMerge(List.of(machine), Map.of(NAME, server(before)), told, partial, false, NOW);
+
+            Machine after = merge.written.isEmpty() ? machine : merge.written.getFirst();
+            assertThat(after.timeline().at(NOW).facts()).isEqualTo(server(result));
+            assertThat(merge.declaredFacts).containsEntry(NAME, server(result));
+        }
+    }
+
+    private static Facts server(String version) {
+        return version.equals("guess")
+                ? server("2016").with(Fact.PRODUCT_GUESSED, "true")
+                : new Facts(Map.of(Fact.PRODUCT, "windows-server-" + version));
+    }
+
     @Test
     void theResultNamesMachinesWhoseReportedFactsGiveAnotherStatus() {
         Machine machine = new Machine(

@@ -104,7 +104,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
         membership.save(this, new HoldTables(sql, fleet()));
     }
 
-    /// Returns the machines for [MachineConversions#replaceGuessedProducts].
+    /// Returns the machines for which [MachineConversions#mayReplaceGuess] holds.
     ///
     /// @param facts by the machine's name
     public List<String> report(Map<String, Membership.Reported> facts) {

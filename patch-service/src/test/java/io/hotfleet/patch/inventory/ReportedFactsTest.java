@@ -49,12 +49,16 @@ class ReportedFactsTest extends LiveTest {
     }
 
     @Test
-    void aReportedProductReplacesAGuessedOne() {
+    void aReportedProductReplacesOnlyAGuessedOne() {
         start("{" + AUTO + "}", "app-1");
         Map<String, String> guessed = Map.of("machine", "vm-1", "product", "windows-server-2016", "kb", "unknown");
         Api.put(fleet.path("/machines"), List.of(guessed)).ok();
 
-        haveRole("web-server", List.of("app-1", "vm-1"));
+        haveFacts(Map.of("product", "windows-server-2025"), List.of("vm-1"));
+
+        assertThat(fleet.machines().findValuesAsText("product")).contains("windows-server-2016");
+
+        haveFacts(Map.of("product", "windows-server-2025", "productGuessed", true), List.of("vm-1"));
 
         assertThat(fleet.machines().findValuesAsText("product")).hasSize(2).containsOnly("windows-server-2025");
     }
@@ -216,11 +220,14 @@ class ReportedFactsTest extends LiveTest {
 
     /// The stub signs no entitlements, so the renewal ends after the roles.
     private RenewalState haveRole(String role, List<String> machines) {
+        return haveFacts(Map.of("product", "windows-server-2025", "roles", List.of(role)), machines);
+    }
+
+    private RenewalState haveFacts(Map<String, Object> facts, List<String> machines) {
         LicensingStub.answer(
                 fleet.path("/entitlements/revision"),
                 200,
                 Map.of("revision", UUID.randomUUID().toString()));
-        Map<String, Object> facts = Map.of("product", "windows-server-2025", "roles", List.of(role));
         LicensingStub.answer(
                 fleet.path("/fact-groups"),
                 200,

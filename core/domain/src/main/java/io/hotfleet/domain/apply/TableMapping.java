@@ -89,7 +89,16 @@ public record TableMapping(List<Table> tables, List<Server> servers, List<Column
             String machine,
             Outcome outcome,
             @Nullable Message reason,
-            List<Integer> doubtfulCells) {}
+            List<Integer> doubtfulCells) {
+        /// In a narrower table, a row with one cell is rather a server whose other cells are missing.
+        private static final int SECTIONED_COLUMNS_MIN = 4;
+
+        public boolean looksLikeSectionHeading() {
+            return outcome == Outcome.DOUBTFUL
+                    && cells.size() >= SECTIONED_COLUMNS_MIN
+                    && cells.stream().filter(cell -> !cell.isBlank()).count() == 1;
+        }
+    }
 
     /// A field is empty if the tables do not state it.
     @Schema(name = "MappedServer")

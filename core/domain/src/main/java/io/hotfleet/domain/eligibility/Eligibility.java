@@ -1,5 +1,7 @@
 package io.hotfleet.domain.eligibility;
 
+import io.hotfleet.domain.message.CheckText;
+import io.hotfleet.domain.message.Message;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +16,10 @@ public final class Eligibility {
         List<Finding> findings = new ArrayList<>();
         for (Gate gate : route.gates()) {
             Answer answer = gate.answer(facts, route);
-            if (answer != Answer.PASS) {
+            if (facts.isProductGuessed() && (gate == Gate.EDITION || gate == Gate.BUILD)) {
+                Message wanted = CheckText.HOTPATCH_PRODUCT.of();
+                findings.add(Finding.awaitingProduct(gate, Answer.UNKNOWN, Message.verbatim(Facts.UNKNOWN), wanted));
+            } else if (answer != Answer.PASS) {
                 findings.add(Finding.of(gate, answer, facts, route));
             }
         }

@@ -59,6 +59,8 @@ public enum Fact {
     /// Whether Software Assurance is attested in Azure, or Windows is pay-as-you-go. No gate reads it: it exempts the
     /// server from Update Manager's charge.
     SOFTWARE_ASSURANCE("softwareAssurance", Kind.FLAG, null, List.of("true", "false")),
+    /// Whether the machine was registered with a guess for VMware's "2016 or later". See [Facts#isProductGuessed].
+    PRODUCT_GUESSED("productGuessed", Kind.FLAG, null, List.of("true", "false")),
     /// The installed updates. They are only measured: no fleet file or request body has this key.
     UPDATES("updates", Kind.WORDS, null, List.of());
 

@@ -145,14 +145,22 @@ public final class Facts {
     }
 
     public Facts withCandidates(List<String> products) {
-        return new Facts(byOrdinal, installed, undecided, products);
+        Facts open = new Facts(byOrdinal, installed, undecided, products);
+        return products.equals(GUESSED_SERVER) ? open.with(Fact.PRODUCT_GUESSED, "true") : open;
+    }
+
+    /// Whether the product is still the guess for "2016 or later", which another product or a measured build ends.
+    /// Unlike the candidates, this is known to the services too.
+    public boolean isProductGuessed() {
+        return is(Fact.PRODUCT_GUESSED, "true") && is(Fact.PRODUCT, GUESSED_SERVER.getFirst()) && build() == null;
     }
 
     /// The facts as they would be for each candidate, or just these if the product is settled.
     public List<Facts> alternatives() {
         return isProductOpen()
                 ? candidates.stream()
-                        .map(one -> with(Fact.PRODUCT, one).withCandidates(List.of()))
+                        .map(one -> with(Map.of(Fact.PRODUCT, one, Fact.PRODUCT_GUESSED, UNKNOWN))
+                                .withCandidates(List.of()))
                         .toList()
                 : List.of(this);
     }

@@ -49,7 +49,8 @@ public record ColumnQuestion(
         NAME,
         ENVIRONMENT,
         DOUBTFUL_CLUSTER,
-        VALUES
+        VALUES,
+        DOMAIN
     }
 
     @Schema(name = "ProposedAnswer")
@@ -98,6 +99,7 @@ public record ColumnQuestion(
                     case ENVIRONMENT -> ColumnText.ASK_ENVIRONMENT;
                     case DOUBTFUL_CLUSTER -> ColumnText.ASK_DOUBTFUL_CLUSTER;
                     case VALUES -> ColumnText.ASK_VALUES;
+                    case DOMAIN -> ColumnText.ASK_DOMAIN;
                 };
         return text.of(
                 Message.joined(

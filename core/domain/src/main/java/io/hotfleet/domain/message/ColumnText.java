@@ -54,9 +54,12 @@ public enum ColumnText implements MessageCode {
             "Does the column {0} tell test servers from production, so that they get an update first? It has {1}.",
             "Unterscheidet die Spalte {0} Testserver von der Produktion, sodass sie ein Update zuerst erhalten? Sie enthält {1}."),
     ASK_DOUBTFUL_CLUSTER(
-            "Should the servers of these clusters under {0} only restart one at a time, without counting as a failover cluster? They may as well be guests of one hypervisor cluster: {1}.",
-            "Sollen die Server dieser Cluster unter {0} nur nacheinander neu starten, ohne als Failovercluster zu gelten? Sie können ebenso Gäste eines Hypervisor-Clusters sein: {1}."),
+            "Should the servers of these clusters under {0} only restart one at a time, without counting as a failover cluster? The cells may as well name a hypervisor cluster or another group: {1}.",
+            "Sollen die Server dieser Cluster unter {0} nur nacheinander neu starten, ohne als Failovercluster zu gelten? Die Zellen können ebenso einen Hypervisor-Cluster oder eine andere Gruppe nennen: {1}."),
     ASK_VALUES("Do the cells under {0} mean this: {1}?", "Bedeuten die Zellen unter {0} Folgendes: {1}?"),
+    ASK_DOMAIN(
+            "Does the column {0} name the domains of the servers? It has {1}.",
+            "Nennt die Spalte {0} die Domänen der Server? Sie enthält {1}."),
     ASK_IN_SERVICE(
             "Are the servers with these states under {0} in service, so that they get updates? It has {1}.",
             "Sind die Server mit diesen Zuständen unter {0} in Betrieb, sodass sie Updates erhalten? Sie enthält {1}."),

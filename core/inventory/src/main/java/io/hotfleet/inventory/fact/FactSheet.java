@@ -27,7 +27,19 @@ public final class FactSheet {
     public static FactSheet of(Map<Fact, Object> told) {
         Object[] values = new Object[Fact.ALL.size()];
         told.forEach((fact, value) -> values[fact.ordinal()] = value);
+        if (statesGuess(told.get(Fact.PRODUCT), told.get(Fact.PRODUCT_GUESSED))) {
+            values[Fact.PRODUCT.ordinal()] = Hint.SERVER_2016_OR_LATER;
+        }
         return new FactSheet(values);
+    }
+
+    /// Whether it calls its product a guess, as the export of a live fleet does.
+    public boolean statesGuess() {
+        return statesGuess(get(Fact.PRODUCT), get(Fact.PRODUCT_GUESSED));
+    }
+
+    private static boolean statesGuess(Object product, Object guessed) {
+        return Hint.SERVER_2016_OR_LATER.value().equals(product) && "true".equals(String.valueOf(guessed));
     }
 
     /// The value, whether it is proved or only suggested; null if the sheet has none.

@@ -127,6 +127,9 @@ final class FactMerge {
                 told.put(fact, one.value());
             }
         });
+        if (Hint.SERVER_2016_OR_LATER.equals(hints.get(Fact.PRODUCT)) && !(told.get(Fact.PRODUCT) instanceof Hint)) {
+            told.remove(Fact.PRODUCT_GUESSED);
+        }
         return FactSheet.of(told);
     }
 
@@ -234,6 +237,12 @@ final class FactMerge {
         if (Hint.SERVER_2016_OR_LATER.equals(told.evidence(Fact.PRODUCT))) {
             evidence = evidence.ofServer(known);
         }
+        boolean unproved = told.get(Fact.PRODUCT) == null || told.evidence(Fact.PRODUCT) instanceof Hint;
+        if (unproved
+                && told.over(defaults).statesGuess()
+                && Passing.known(known, Fact.BUILD).isEmpty()) {
+            evidence = ProductEvidence.GUESSED;
+        }
         String product = evidence.product();
         if (plain2022 && product.equals(WindowsBuild.SERVER_2022)) {
             evidence = ProductEvidence.settled(product);
@@ -264,6 +273,10 @@ final class FactMerge {
             facts = answered ? facts : facts.with(Fact.OS_BUILD, state);
         }
         facts = facts.withCandidates(evidence.candidates());
+        if (facts.isProductGuessed() && !facts.isProductOpen()) {
+            // The defaults call the product a guess, but a file has confirmed it.
+            facts = facts.with(Fact.PRODUCT_GUESSED, Facts.UNKNOWN);
+        }
         if (facts.isProductOpen()
                 && facts.build() == null
                 && (facts.edition() != null || Product.isClient(product))

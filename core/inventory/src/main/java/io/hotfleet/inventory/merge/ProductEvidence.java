@@ -23,6 +23,8 @@ import org.jspecify.annotations.NullMarked;
 /// @param candidates as in [Facts#candidates]
 @NullMarked
 record ProductEvidence(String product, List<String> candidates) {
+    static final ProductEvidence GUESSED = new ProductEvidence(Facts.GUESSED_SERVER.getFirst(), Facts.GUESSED_SERVER);
+
     private static final List<String> SERVERS_2022 = List.of(WindowsBuild.SERVER_2022, WindowsBuild.AZURE_EDITION_2022);
     private static final List<String> OLDER_SERVERS = List.of(Product.SERVER_2019.id(), Product.SERVER_2016.id());
     private static final List<String> OF_BUILD_26100 = List.of(Passing.PRODUCT, Passing.CLIENT);
@@ -80,9 +82,7 @@ record ProductEvidence(String product, List<String> candidates) {
         if (candidates.isEmpty() || candidates.equals(SERVERS_2022)) {
             return this;
         }
-        return Passing.known(facts, Fact.BUILD).isEmpty()
-                ? new ProductEvidence(Facts.GUESSED_SERVER.getFirst(), Facts.GUESSED_SERVER)
-                : settled(product);
+        return Passing.known(facts, Fact.BUILD).isEmpty() ? GUESSED : settled(product);
     }
 
     /// Server 2016 and 2019 are candidates only if the build points to them, or, without a build, the updates do.

@@ -32,6 +32,7 @@ final class ColumnCells {
     private final boolean keepsAll;
     private int counted;
     private int empty;
+    private int allRows;
 
     /// Lists all its machines if it is complete, and otherwise enough for an example.
     private static final class Rows {
@@ -55,6 +56,7 @@ final class ColumnCells {
 
     void add(Cells.Line line, String machine, GroupWindow slot) {
         String cell = line.cell(index);
+        allRows++;
         if (cell.isEmpty()) {
             empty++;
             return;
@@ -115,6 +117,11 @@ final class ColumnCells {
 
     int rows(String cell) {
         return Objects.requireNonNull(cells.get(cell)).count;
+    }
+
+    /// The share of all rows, from 0 to 1.
+    double share(Predicate<String> test) {
+        return values().stream().filter(test).mapToInt(this::rows).sum() / (double) allRows;
     }
 
     /// Whether it singles out a few servers.

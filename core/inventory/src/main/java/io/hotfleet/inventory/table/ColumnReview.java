@@ -192,6 +192,7 @@ final class ColumnReview {
         open.removeIf(column -> is(column, Other.CLUSTER) || is(column, Other.RING));
         askAboutPartners(open);
         askAboutControllers(open);
+        askAboutUnknownClusters(open);
         open.removeIf(column -> ofExport && !column.isHeaded(FILLED_BY_PEOPLE));
         open.addAll(ofPartners);
         open.addAll(ofOrder);
@@ -354,13 +355,29 @@ final class ColumnReview {
 
     /// A yes to a question about a column's partners also reads its domain controllers.
     private void askAboutControllers(List<ColumnCells> open) {
+        ControllerCells.question(unasked(open), inventory).ifPresent(inventory::ask);
+    }
+
+    /// A table has one column of clusters at most.
+    private void askAboutUnknownClusters(List<ColumnCells> open) {
+        if (ofExport || layout.index(Other.CLUSTER) >= 0 || choices.isOff(Other.CLUSTER)) {
+            return;
+        }
+        unasked(open).stream()
+                .filter(column -> !hasLabels(column)
+                        && choices.description(column.heading()).isEmpty())
+                .flatMap(column -> GuestClusters.aboutUnknown(column).stream())
+                .findFirst()
+                .ifPresent(inventory::ask);
+    }
+
+    private List<ColumnCells> unasked(List<ColumnCells> open) {
         Set<String> asked = inventory.columns().questions().stream()
                 .flatMap(question -> question.headings().stream())
                 .collect(Collectors.toSet());
-        List<ColumnCells> unasked = open.stream()
+        return open.stream()
                 .filter(column -> !column.isRead() && !asked.contains(column.heading()))
                 .toList();
-        ControllerCells.question(unasked, inventory).ifPresent(inventory::ask);
     }
 
     private ColumnQuestion aboutPartners(ColumnCells column, List<Partners> found, boolean wholeColumn) {

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.table;
 
+import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
@@ -7,6 +8,7 @@ import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +36,9 @@ final class GuestClusters {
     private static final int KINDS_OF_NODES_MAX = 2;
 
     private static final int NODES_MAX = 64;
+
+    private static final int GUESSED_NODES_MAX = 16;
+    private static final double CLUSTERED_SHARE_MAX = 0.8;
 
     private GuestClusters() {}
 
@@ -137,6 +142,40 @@ final class GuestClusters {
         return doubtful
                 ? Optional.of(keepingApart(column, named, List.of(TableAnswers.column(column.heading(), HEADING))))
                 : Optional.empty();
+    }
+
+    /// About a column whose heading says nothing. A few rows must share each name, and two of three signs must hold:
+    /// many servers have no such name, it is numbered like a host's, and its servers have similar names.
+    static Optional<ColumnQuestion> aboutUnknown(ColumnCells column) {
+        Predicate<String> named = PartnerCells::isLabel;
+        if (column.isHeaded(HeadingWords.OF_PLACES)
+                || column.isHeaded(HeadingWords.OF_OTHER_WORK)
+                || ColumnChoices.namesPatchGroups(column.heading())
+                || !column.any(cell -> column.rows(cell) > 1)
+                || !column.all(named.negate().or(GuestClusters::mayNameCluster))) {
+            return Optional.empty();
+        }
+        boolean sparse = column.share(named) <= CLUSTERED_SHARE_MAX;
+        boolean several = column.values().stream().filter(named).count() > 1;
+        Predicate<String> likeCluster = cell -> {
+            boolean numbered = cell.chars().anyMatch(Character::isDigit);
+            boolean alike = kinds(column.machines(cell)) == 1;
+            boolean fewRows = column.rows(cell) > 1 && column.rows(cell) <= GUESSED_NODES_MAX;
+            return fewRows && (sparse ? numbered || alike : numbered && alike && several);
+        };
+        return column.share(named.and(likeCluster)) * 2 > column.share(named)
+                ? Optional.of(keepingApart(column, named, List.of(TableAnswers.column(column.heading(), HEADING))))
+                : Optional.empty();
+    }
+
+    private static boolean mayNameCluster(String cell) {
+        return HostName.isValid(cell)
+                && Character.isLetter(cell.charAt(0))
+                && !Kb.PATTERN.matcher(cell).matches()
+                && !OF_HYPERVISORS.matcher(cell).find()
+                && !StateCells.passes(cell)
+                && !StateCells.isOutOfService(cell)
+                && !ColumnChoices.namesPatchGroups(NUMBERING.matcher(cell).replaceAll(""));
     }
 
     private static ColumnQuestion keepingApart(ColumnCells column, Predicate<String> doubtful, List<String> mapping) {

@@ -265,6 +265,12 @@ final class DeclaredMembers {
             compareUpdate(stated, machine, node);
             return;
         }
+        if (stated.productGuessed()) {
+            if (!declared.simulated() && node.kb() != null) {
+                reported.add(machine.name());
+            }
+            return;
+        }
         boolean filesDecide = declared.simulated() || node.seq() == 0;
         boolean reverts = !filesDecide
                 && node.kb() != null

@@ -42,7 +42,12 @@ public record FleetDeclaration(
         Set<String> keptEdits) {
 
     /// @param kbAssumed whether the files name no update, or only a patch level
-    public record Machine(MachineSpec spec, boolean kbAssumed, Supplier<String> fingerprint) {}
+    /// @param productGuessed whether the product counts only for a machine that is not registered yet
+    public record Machine(MachineSpec spec, boolean kbAssumed, boolean productGuessed, Supplier<String> fingerprint) {
+        public Machine(MachineSpec spec, boolean kbAssumed, Supplier<String> fingerprint) {
+            this(spec, kbAssumed, false, fingerprint);
+        }
+    }
 
     /// @param previous see [MemberStore#declared]
     public Policy appliedTo(Policy live, Optional<DeclaredPolicy> previous) {

@@ -100,6 +100,8 @@ public record MachineConversions(FleetTransaction in) {
 
     /// Records the reported product without an operator, if the machine has no known update of the guessed one.
     /// A busy machine keeps its claim, which is then a problem like any other.
+    ///
+    /// @param names of machines whose facts say that they were registered with a guess
     public void replaceGuessedProducts(Collection<String> names) {
         Roster roster = in.members().roster();
         List<RegisteredMachine> claiming = names.stream()

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.calendar.Cadence;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.cluster.OutageFigures;
 import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.entitlement.Gate;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
@@ -18,6 +21,8 @@ import io.hotfleet.planner.problem.MissingOffers;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.registry.FleetDeclaration;
+import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.topology.ClusterSpec;
@@ -25,6 +30,8 @@ import io.hotfleet.planner.topology.MachineSpec;
 import java.time.Duration;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -135,6 +142,66 @@ class ChangingFactsTest extends FleetStory {
     @Test
     void theFirstReportReplacesAGuessedProductButNotOneWithAKnownUpdate() {
         create();
+        releaseForGuessed();
+        older("stated", null);
+        fleet.register(List.of(guessed("vm-1", Standing.Told.UNKNOWN), guessed("vm-2", "KB9001601")));
+        List<String> names = List.of("stated", "vm-1", "vm-2");
+        names.forEach(name -> fleet.reportFacts(number(name), new Membership.Reported(List.of(), null, PRODUCT)));
+
+        new MachineConversions(fleet).replaceGuessedProducts(names);
+
+        assertThat(names)
+                .map(name -> fleet.members().roster().machines.get(name).product())
+                .containsExactly(OLDER, PRODUCT, GUESSED);
+        notEligible("vm-1");
+        report("vm-1", Outcome.ONLINE, null, "present; build 26100.30100");
+        assertThat(work()).contains("vm-1 " + CUMULATIVE + " restart");
+    }
+
+    @Test
+    void aGuessDoesNotChangeTheProductOfARegisteredMachine() {
+        create();
+        releaseForGuessed();
+        older("stated", null);
+        List<FleetDeclaration.Machine> machines = List.of("stated", "vm-1").stream()
+                .map(name -> new FleetDeclaration.Machine(guessed(name, Standing.Told.UNKNOWN), true, true, () -> name))
+                .toList();
+
+        FleetDifference.of(
+                        fleet,
+                        new FleetDeclaration(
+                                DeclaredPolicy.NONE,
+                                null,
+                                Map.of(),
+                                machines,
+                                List.of(),
+                                Map.of(),
+                                false,
+                                false,
+                                true,
+                                Set.of()),
+                        String::valueOf)
+                .apply(fleet);
+
+        assertThat(List.of("stated", "vm-1"))
+                .map(name -> fleet.members().roster().machines.get(name).product())
+                .containsExactly(OLDER, GUESSED);
+    }
+
+    @Test
+    void aMachineWithAGuessedProductGetsItsUpdateAlthoughItsEligibilityIsUnknown() {
+        create();
+        releaseForGuessed();
+        older("stated", null);
+        fleet.register(List.of(guessed("vm-1", Standing.Told.UNKNOWN)));
+        fleet.entitle(number("vm-1"), new Entitlement(0, Minutes.NEVER, false, List.of(new Gate("EDITION")), true));
+
+        report("vm-1", Outcome.ONLINE, null, "present; build 14393.0");
+
+        assertThat(work()).contains("vm-1 KB9001601 restart");
+    }
+
+    private void releaseForGuessed() {
         releases.add(new Release(
                 GUESSED,
                 YearMonth.of(2025, 1),
@@ -151,19 +218,6 @@ class ChangingFactsTest extends FleetStory {
                 null,
                 null,
                 null));
-        older("stated", null);
-        fleet.register(List.of(guessed("vm-1", Standing.Told.UNKNOWN), guessed("vm-2", "KB9001601")));
-        List<String> names = List.of("stated", "vm-1", "vm-2");
-        names.forEach(name -> fleet.reportFacts(number(name), new Membership.Reported(List.of(), null, PRODUCT)));
-
-        new MachineConversions(fleet).replaceGuessedProducts(names);
-
-        assertThat(names)
-                .map(name -> fleet.members().roster().machines.get(name).product())
-                .containsExactly(OLDER, PRODUCT, GUESSED);
-        notEligible("vm-1");
-        report("vm-1", Outcome.ONLINE, null, "present; build 26100.30100");
-        assertThat(work()).contains("vm-1 " + CUMULATIVE + " restart");
     }
 
     private MachineSpec guessed(String name, String kb) {

@@ -256,7 +256,7 @@ final class SetupQuestions {
                 .sum();
     }
 
-    private static String examples(Collection<String> all) {
+    static String examples(Collection<String> all) {
         return all.stream()
                 .limit(EXAMPLES)
                 .map(PlainText::unwrapped)

@@ -123,6 +123,7 @@ final class TableReading {
         aboutColumns.addAll(SetupQuestions.aboutValues(columns));
         if (isNew && !columns.isEmpty()) {
             aboutColumns.addAll(SetupQuestions.aboutColumns(columns, chosen, readsGroups.apply(columns.getFirst())));
+            aboutColumns.addAll(UnknownColumns.questions(columns, chosen, selection()));
         }
         return columns;
     }

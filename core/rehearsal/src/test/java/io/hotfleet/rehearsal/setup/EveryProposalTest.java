@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.apply.SetupProposal;
+import io.hotfleet.domain.apply.TableMapping;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
@@ -42,6 +43,22 @@ class EveryProposalTest {
             "n08-schedule-with-label.csv",
             "{orv-tst01=wednesday 09:00 2h UTC, orv-web01=sunday 03:00 3h UTC}");
 
+    /// The servers and windows of the tables that cannot be read at all without their proposals.
+    private static final Map<String, String> NAMES_PROPOSED = Map.of(
+            "p03-row-as-header.csv", "{kel-app01=none, kel-app02=none, kel-app03=none, kel-app04=none}",
+            "p05-name-heading.csv", "{kel-app01=none, kel-app02=none, kel-file01=none}");
+
+    /// The rows of the virtual estates that show as doubtful only once a proposal has settled the windows.
+    private static final List<String> SECTIONS = List.of("Test", "Infrastructure", "Databases", "Applications");
+
+    private static final Map<String, String> WINDOWS_BY_CELL = Map.of(
+            "Wed 19:00-23:00", "wednesday 19:00 4h UTC",
+            "Sat 22:00-04:00", "saturday 22:00 6h UTC",
+            "Sun 10pm - 4am", "sunday 22:00 6h UTC",
+            "3rd Sun 01:00-06:00", "third sunday 01:00-06:00 UTC",
+            "Tue 10:00-14:00", "tuesday 10:00 4h UTC",
+            "", "none");
+
     static List<Path> tables() throws IOException {
         List<Path> tables = new ArrayList<>();
         for (String module : List.of("core/inventory", "core/rehearsal", "cli", "testing/system-tests", "examples")) {
@@ -63,24 +80,21 @@ class EveryProposalTest {
         SetupProposal settled = open.questions().isEmpty() ? open : Setups.accepting(SURVEY, table);
 
         assertThat(settled.questions()).isEmpty();
+        String name = file.getFileName().toString();
+        boolean isVirtual = name.startsWith("virtual");
+        assertThat(settled.doubts())
+                .filteredOn(doubt -> !(isVirtual && SECTIONS.contains(doubt.subject())))
+                .isSubsetOf(open.doubts());
         assertThat(settled.doubts()).noneMatch(SetupProposal.Omission::lacksEdition);
-        // Only a table that can be read shows all its doubtful rows.
-        if (open.machines() > 0) {
-            assertThat(settled.doubts()).isSubsetOf(open.doubts());
-        }
-        if (open.columns().stream().noneMatch(column -> column.meaning().equals("name"))) {
-            assertThat(open.questions().isEmpty() || settled.machines() > 0).isTrue();
+        if (NAMES_PROPOSED.containsKey(name)) {
+            assertThat(windows(table, settled)).hasToString(NAMES_PROPOSED.get(name));
             return;
         }
-        Map<String, String> changes = open.questions().isEmpty() ? Map.of() : changes(table, open, settled);
-        if (file.getFileName().toString().startsWith("virtual")) {
-            // All windows of these workbooks come from a proposal.
-            assertThat(changes)
-                    .containsEntry("DC01", "saturday 22:00 6h UTC")
-                    .containsEntry("BKP01", "tuesday 10:00 4h UTC");
+        if (isVirtual) {
+            assertWindowsFollowTheirCells(table, settled);
         } else {
-            assertThat(changes)
-                    .hasToString(EXPECTED.getOrDefault(file.getFileName().toString(), "{}"));
+            assertThat(open.questions().isEmpty() ? Map.of() : changes(table, open, settled))
+                    .hasToString(EXPECTED.getOrDefault(name, "{}"));
         }
         for (ColumnQuestion question : open.questions()) {
             SetupProposal answered = propose(table.with(question.proposed()));
@@ -91,6 +105,27 @@ class EveryProposalTest {
                     .filteredOn(column -> !question.headings().contains(column.heading()))
                     .isSubsetOf(open.columns());
         }
+    }
+
+    /// Every row with a supported system and a window that can be read must give its server that window.
+    private static void assertWindowsFollowTheirCells(Source table, SetupProposal settled) {
+        TableMapping.Table mapped = settled.mapping().tables().getFirst();
+        int column = mapped.columns().stream()
+                .map(TableMapping.Column::heading)
+                .toList()
+                .indexOf("Reboot window");
+        Map<String, String> expected = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        mapped.rows().stream()
+                .filter(row -> WINDOWS_BY_CELL.containsKey(row.cells().get(column))
+                        && !List.of("SCAN01", "PROXY01", "VCSA01").contains(row.machine()))
+                .forEach(row -> expected.putIfAbsent(
+                        row.machine(), WINDOWS_BY_CELL.get(row.cells().get(column))));
+
+        assertThat(expected).hasSizeGreaterThan(55);
+        assertThat(windows(table, settled).entrySet())
+                .map(Object::toString)
+                .containsExactlyInAnyOrderElementsOf(
+                        expected.entrySet().stream().map(Object::toString).toList());
     }
 
     private static SetupProposal propose(Source table) {

@@ -11,6 +11,12 @@ import io.hotfleet.domain.apply.TableMapping;
 import io.hotfleet.domain.apply.TableMapping.Origin;
 import io.hotfleet.domain.apply.TableMapping.Outcome;
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
@@ -25,6 +31,7 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -255,6 +262,135 @@ class TableMappingTest {
         for (List<Source> files : List.of(List.of(guess, other), List.of(other, guess))) {
             assertThat(servers(FleetReader.read(files))).isEqualTo("a1 2025, a2 2019, a3 unknown");
         }
+    }
+
+    @Test
+    void aGuessedVersionIsUnknownToTheServicesUntilABuildOrAnotherProductIsReported() {
+        Facts read =
+                accepted(rows("Name,OS~a1," + OR_LATER)).machines().getFirst().facts();
+        Facts stored = Facts.fromJson(read.json());
+
+        assertThat(Eligibility.decide(stored).status()).isEqualTo(Status.UNKNOWN);
+        assertThat(Eligibility.decide(stored.with(Fact.BUILD, "14393.8000")).status())
+                .isEqualTo(Status.BLOCKED);
+        assertThat(stored.with(Fact.PRODUCT, "windows-server-2019").isProductGuessed())
+                .isFalse();
+    }
+
+    @Test
+    void noWarningRestsOnAGuessedVersion() {
+        Function<String, List<DiagnosticCode>> warnings = system -> new Assessments(VendorFiles.shipped())
+                        .check(
+                                List.of(rows("Name,OS~a1," + system, "keep=product=suggested")),
+                                false,
+                                Instant.parse("2027-02-01T00:00:00Z"))
+                        .diagnostics()
+                        .stream()
+                        .map(Diagnostic::code)
+                        .filter(code -> code.name().matches(".*(SERVIC|SUPPORT).*"))
+                        .toList();
+
+        assertThat(warnings.apply("Windows Server 2016")).isNotEmpty();
+        assertThat(warnings.apply(OR_LATER)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "servers: [{name: a1, product: windows-server-2016, productGuessed: true}]",
+                "{defaults: {product: windows-server-2016, productGuessed: true}, servers: [{name: a1}]}"
+            })
+    void anExportedGuessStaysOneUntilAnotherFileNamesTheVersion(String yaml) {
+        Source exported = Setups.source("fleet.yaml", yaml);
+
+        assertThat(servers(FleetReader.read(List.of(exported)))).isEqualTo("a1 unknown");
+        for (String year : List.of("2016", "2019")) {
+            Fleet fleet = FleetReader.read(List.of(exported, rows("Name,OS~a1,Windows Server " + year)));
+
+            assertThat(servers(fleet)).isEqualTo("a1 " + year);
+            assertThat(fleet.machines().getFirst().facts().isProductGuessed()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Klaster~hv1;Win2019;HVCL01~hv2;Win2019;HVCL01~app1;Win2019;~web1;Win2019;-",
+                "Кластер~hv1;Win2019;atlas~hv2;Win2019;atlas~app1;Win2019;",
+                "Zq~hv1;Win2019;CL1~hv2;Win2019;CL1~sql1;Win2019;CL2~sql2;Win2019;CL2",
+                "Zq~hv1;Win2019;CL1~hvx;Win2019;CL1~sql1;Win2019;"
+            })
+    void clustersUnderAnUnknownHeadingAreAskedAboutAndKeptApart(String rows) {
+        Source table = rows("Name;OS;" + rows);
+        SetupProposal open = ANSWERS.propose(List.of(table), Setups.context(Optional.empty()));
+        Fleet fleet = accepted(table);
+
+        assertThat(open.fleetFile()).isNotNull();
+        assertThat(open.questions()).map(ColumnQuestion::topic).containsExactly(ColumnQuestion.Topic.DOUBTFUL_CLUSTER);
+        assertThat(FleetReader.read(List.of(table)).diagnostics())
+                .map(Diagnostic::code)
+                .contains(DiagnosticCode.COLUMN_QUESTION);
+        assertThat(Setups.accepting(ANSWERS, table)
+                        .mapping()
+                        .tables()
+                        .getFirst()
+                        .columns()
+                        .getLast()
+                        .origin())
+                .isEqualTo(Origin.GUESS);
+        assertThat(fleet.clusters()).isEmpty();
+        assertThat(Setups.plan(fleet, JANUARY).timed())
+                .filteredOn(entry -> entry.name().startsWith("hv"))
+                .map(UpdatePlan.Entry::start)
+                .hasSize(2)
+                .doesNotHaveDuplicates();
+        assertThat(accepted(table.with(List.of("cluster=" + rows.split("~", -1)[0])))
+                        .clusters())
+                .isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Encendido    | Apagado
+            Включен      | Выключен
+            已打开电源   | 已关闭电源
+            """)
+    void statesInAnotherLanguageKeepTheirServersUntilTheUserSaysOtherwise(String on, String off) {
+        Source table = rows("Name;OS;Zq~a1;Win2019;%1$s~b1;Win2019;%1$s~c1;Win2019;%2$s".formatted(on, off));
+        TableMapping mapping = Setups.accepting(ANSWERS, table).mapping();
+
+        assertThat(servers(accepted(table))).isEqualTo("a1 2019, b1 2019, c1 2019");
+        assertThat(mapping.tables().getFirst().columns().getLast().values())
+                .contains(new TableMapping.Value(off, 1, "keep", Origin.GUESS, true));
+        assertThat(servers(accepted(table.with(mapping.guesses().getFirst().no()))))
+                .isEqualTo("a1 2019, b1 2019");
+    }
+
+    @Test
+    void repeatedDottedNamesAreProposedAsDomains() {
+        Source table = rows("Name;OS;Zq~a1;Win2019;corp.example~b1;Win2019;corp.example~c1;Win2019;dmz.example");
+
+        assertThat(Setups.accepting(ANSWERS, table).fleetFile()).contains("domain=Zq");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "x64,x64,x64,x64",
+                "Gold,Silver,Gold,Silver",
+                "Wave1,Wave1,Wave2,Wave2",
+                "KB5050009,KB5050009,,",
+                "Ann Lee,Ann Lee,,",
+                "ja,ja,ja,nein"
+            })
+    void otherRepeatedCellsAreNeitherClustersNorStates(String cells) {
+        Source table = rows("Name;OS;Zq~a1;Win2019;%s~a2;Win2019;%s~b1;Win2019;%s~b2;Win2019;%s"
+                .formatted((Object[]) cells.split(",", -1)));
+
+        assertThat(ANSWERS.propose(List.of(table), Setups.context(Optional.empty()))
+                        .questions())
+                .map(ColumnQuestion::topic)
+                .doesNotContain(ColumnQuestion.Topic.DOUBTFUL_CLUSTER, ColumnQuestion.Topic.STATE);
     }
 
     @Test

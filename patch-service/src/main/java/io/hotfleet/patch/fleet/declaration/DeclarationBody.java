@@ -5,6 +5,7 @@ import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
@@ -274,9 +275,12 @@ record DeclarationBody(
         Map<String, Status> statuses = new HashMap<>(Objects.requireNonNullElse(members.undeclared(), Map.of()));
         for (DeclaredGroup group : members.machines()) {
             MaintenanceWindow window = WindowBody.declared(group.window(), stated);
+            boolean guessed =
+                    group.facts() != null && Facts.fromJson(group.facts()).isProductGuessed();
             for (String name : group.names()) {
                 MachineBody body = group.machine(name, clusterOf.get(name));
-                machines.add(new FleetDeclaration.Machine(body.spec(window), group.kbAssumed(), body::fingerprint));
+                machines.add(
+                        new FleetDeclaration.Machine(body.spec(window), group.kbAssumed(), guessed, body::fingerprint));
                 statuses.putIfAbsent(name, group.status());
             }
         }

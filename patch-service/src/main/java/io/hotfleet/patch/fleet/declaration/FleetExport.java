@@ -170,6 +170,9 @@ final class FleetExport {
                 stated.put(fact.json(), fact.toJson(facts.value(fact)));
             }
         }
+        if (!facts.isProductGuessed()) {
+            stated.remove(Fact.PRODUCT_GUESSED.json());
+        }
         return stated;
     }
 }

@@ -32,10 +32,12 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -196,9 +198,13 @@ public final class FleetRenewal {
         for (int page = 0; page < PAGES_MAX; page++) {
             LicensingApi.FactGroups facts = licensing.facts(renewal.id().value(), after);
             Map<String, Membership.Reported> reported = new HashMap<>();
+            Set<String> guessed = new HashSet<>();
             for (LicensingApi.FactGroups.Group group : facts.items()) {
                 Facts shared = Facts.fromJson(group.facts());
                 List<String> roles = shared.roles();
+                if (shared.is(Fact.PRODUCT_GUESSED, "true") && !shared.isProductGuessed()) {
+                    guessed.addAll(group.machines());
+                }
                 group.machines()
                         .forEach(machine -> reported.put(
                                 machine,
@@ -208,15 +214,17 @@ public final class FleetRenewal {
                                         shared.orNull(Fact.PRODUCT),
                                         group.hardwareIds().get(machine))));
             }
-            List<String> guessed = new ArrayList<>();
+            List<String> replaceable = new ArrayList<>();
             locked(
                     fence,
                     renewal,
-                    (transaction, row) -> guessed.addAll(new MemberTables(transaction, row, fleets).report(reported)));
-            if (!guessed.isEmpty()) {
+                    (transaction, row) ->
+                            replaceable.addAll(new MemberTables(transaction, row, fleets).report(reported)));
+            replaceable.retainAll(guessed);
+            if (!replaceable.isEmpty()) {
                 locked(fence, renewal, (transaction, row) -> LiveTransaction.of(
                                 transaction, row, clock.instant(), fleets)
-                        .ifPresent(in -> new MachineConversions(in).replaceGuessedProducts(guessed)));
+                        .ifPresent(in -> new MachineConversions(in).replaceGuessedProducts(replaceable)));
             }
             after = facts.next();
             if (after == null) {
