@@ -25,7 +25,11 @@ final class GuessLines {
             case SUGGESTED_SYSTEM -> "the table shows the installed system of " + question.example();
             case VALUES -> question.example() + otherwise;
             case WINDOW, OTHER_HOURS, ZONE -> choices + ", for example " + question.example() + otherwise;
-            case NAME -> "the names are under \"%s\"; otherwise --column name=HEADING".formatted(heading);
+            case NAME ->
+                "the names are under \"%s\"".formatted(heading)
+                        + (other.contains(ColumnUse.IGNORE.of(heading))
+                                ? "; otherwise --column name=HEADING"
+                                : otherwise);
             case DOUBTFUL_CLUSTER ->
                 "these only restart one at a time: %s; for failover clusters, add %s; for those of a hypervisor, %s"
                         .formatted(

@@ -137,6 +137,11 @@ public final class SurveyedTable {
         return NameCandidates.proposed(layout).filter(index -> index < width());
     }
 
+    /// Another column that could have the names.
+    public Optional<Integer> rivalNames(int proposed) {
+        return NameCandidates.rival(layout, proposed).filter(index -> index < width());
+    }
+
     public Meaning meaning(int index) {
         String heading = layout.header().get(index);
         if (layout.isReadByTool(index) && !isMapped(index)) {

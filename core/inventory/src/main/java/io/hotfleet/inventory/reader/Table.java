@@ -392,7 +392,8 @@ final class Table implements AutoCloseable {
                 rows.accept(line);
             } else if (!line.cells().equals(headings.cells()) && line.filledCells() > 1) {
                 throw new Location(name, line.number(), "")
-                        .invalid("is the header of a second table: save each table as its own file or sheet");
+                        .invalid(
+                                "is the header of a second table: save each table as its own file or sheet; if it is an ordinary row, name the header with --header-row ROW");
             }
         };
         below(headings).forEach(checked);

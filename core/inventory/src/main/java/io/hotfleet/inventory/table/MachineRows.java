@@ -133,6 +133,14 @@ public final class MachineRows {
         }
         String name = exported == null ? names.machine(line) : exported.name();
         if (isLeftOut(name, line.cell(groupIndex)) || review.leavesOut(name, line)) {
+            if (name.isEmpty()) {
+                inventory.tally().skippedLine(InputText.NAMELESS_LINE, line.number());
+            }
+            lose(line);
+            return;
+        }
+        if (exported == null && !NameCell.isValid(name) && isOtherSystem(line)) {
+            inventory.tally().skippedLine(InputText.OTHER_SYSTEM_LINE, line.number());
             lose(line);
             return;
         }
@@ -208,6 +216,13 @@ public final class MachineRows {
         requireWidth(line);
         requireName(name, line);
         return facts.read(line);
+    }
+
+    /// Such a row needs no valid name.
+    private boolean isOtherSystem(Line line) {
+        Diagnostic exclusion =
+                line.cells().size() > widthMax ? null : facts.read(line).exclusion();
+        return exclusion != null && exclusion.code() == DiagnosticCode.NOT_WINDOWS;
     }
 
     private boolean isLeftOut(String name, String group) {

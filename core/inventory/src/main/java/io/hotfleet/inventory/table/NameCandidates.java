@@ -80,14 +80,42 @@ public final class NameCandidates {
         return new NameCandidates(layout).best().filter(Candidate::isLikeHosts).map(Candidate::index);
     }
 
-    /// Of equal columns, the first.
+    /// Another column than the proposed one whose cells also look like the names of hosts.
+    public static Optional<Integer> rival(Layout layout, int proposed) {
+        return new NameCandidates(layout)
+                .ranked().stream()
+                        .filter(one -> one.index() != proposed && one.isLikeHosts())
+                        .map(Candidate::index)
+                        .findFirst();
+    }
+
+    /// A column that only counts the rows gives way to one that has names.
     private Optional<Candidate> best() {
+        List<Candidate> ranked = ranked();
+        Optional<Candidate> first = ranked.stream().findFirst();
+        if (first.filter(one -> countsRows(one.index())).isEmpty()) {
+            return first;
+        }
+        return ranked.stream()
+                .filter(one -> one.likeness() > WORD && !countsRows(one.index()))
+                .findFirst()
+                .or(() -> first);
+    }
+
+    /// Such as.
+    private boolean countsRows(int index) {
+        return rows.stream().allMatch(line -> name(line, index).matches("[a-z]{1,2}-[0-9]{3,4}"));
+    }
+
+    /// Of equal columns, the first comes first.
+    private List<Candidate> ranked() {
         return IntStream.range(0, layout.header().size())
                 .filter(index -> !layout.indexes().containsValue(index) && !layout.isOverridden(index))
                 .mapToObj(this::of)
                 .filter(one -> one.distinct() >= DISTINCT_MIN)
                 .filter(one -> !layout.sample().most(one.index(), NameCandidates::isOtherValue))
-                .max(Comparator.comparingDouble(Candidate::score));
+                .sorted(Comparator.comparingDouble(Candidate::score).reversed())
+                .toList();
     }
 
     private static boolean isOtherValue(String cell) {

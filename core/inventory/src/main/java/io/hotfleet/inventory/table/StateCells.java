@@ -37,7 +37,7 @@ public final class StateCells {
             "pro?d(u[ck]ti(on|ve?))?|(pre|non)prod(uction)?|test(ing)?|dev(elopment)?|qa|uat|dr|passive?|ok|normal|healthy|managed|monitored");
     private static final Pattern NOT_IN_SERVICE = Pattern.compile(
             "(non|not|nicht)(operational|in(service|use|betrieb))|outof(service|order)|horsservice|ausserbetrieb|planned|geplant|staged"
-                    + "|(pending|being|tobe)?(decom|retir|dispos)[a-z]{0,11}|stillgelegt|ausgemustert|archived|obsolete|deleted|terminated"
+                    + "|(pending|being|tobe)?(decom|retir|dispos(?!it))[a-z]{0,11}|stillgelegt|ausgemustert|archived|obsolete|deleted|terminated"
                     + "|(in|en)stock|onorder|in(repair|maintenance|build)|repairinprogress|mothballed");
     private static final Pattern SWITCHED_OFF = Pattern.compile(
             "ina[ck]ti(ve?|f|vo)|offline|down|shutdown|poweredoff|suspended|(vm)?(stopped|(stopped)?deallocated)|abgeschaltet");

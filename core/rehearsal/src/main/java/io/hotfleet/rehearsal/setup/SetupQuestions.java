@@ -113,20 +113,24 @@ final class SetupQuestions {
             Optional<Integer> names = table.proposedNames().filter(unused -> isNew || !table.hasNames());
             if (names.isPresent()) {
                 String heading = table.heading(names.get());
-                List<String> yes = new ArrayList<>(List.of(TableAnswers.column(heading, Column.Other.NAME.label())));
-                if (table.headerRow() == 0) {
-                    yes.add(TableAnswers.header(0));
-                }
+                List<String> no = table.rivalNames(names.get())
+                        .map(rival -> asNames(table, rival))
+                        .orElse(List.of(ColumnUse.IGNORE.of(heading)));
                 return Optional.of(new ColumnQuestion(
                         Topic.NAME,
                         List.of(heading),
                         examples(table.values(names.get()).keySet()),
-                        yes,
-                        List.of(ColumnUse.IGNORE.of(heading)),
+                        asNames(table, names.get()),
+                        no,
                         Proposal.YES));
             }
         }
         return Optional.empty();
+    }
+
+    private static List<String> asNames(SurveyedTable table, int column) {
+        String mapping = TableAnswers.column(table.heading(column), Column.Other.NAME.label());
+        return table.headerRow() == 0 ? List.of(mapping, TableAnswers.header(0)) : List.of(mapping);
     }
 
     /// About the systems and weekdays that are written in another language.

@@ -31,6 +31,7 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -364,6 +365,42 @@ class TableMappingTest {
                 .contains(new TableMapping.Value(off, 1, "keep", Origin.GUESS, true));
         assertThat(servers(accepted(table.with(mapping.guesses().getFirst().no()))))
                 .isEqualTo("a1 2019, b1 2019");
+    }
+
+    @Test
+    void namesOutrankSerialNumbersWhichAreOfferedInstead() {
+        Source table = rows("Zq;Zr;OS~A-001;pacs-01;Win2019~A-002;file-01;Win2016~A-003;Lobby camera;Debian 12");
+
+        assertThat(servers(accepted(table))).isEqualTo("pacs-01 2019, file-01 2016");
+        assertThat(Setups.accepting(ANSWERS, table)
+                        .mapping()
+                        .guesses()
+                        .getFirst()
+                        .no())
+                .containsExactly("name=Zq");
+    }
+
+    @Test
+    void aRowThatIsLeftOutForLackOfANameIsShownWithItsLine() {
+        Source table = rows("Name;OS~a1;Win2019~;Win2016", "leaveOut=machine=");
+
+        assertThat(FleetReader.read(List.of(table)).diagnostics())
+                .map(Diagnostic::message)
+                .anyMatch(text -> text.contains("row without a name in line 3"));
+    }
+
+    @Test
+    void controllersAreFoundInPortuguese() {
+        Fleet fleet = accepted(
+                rows("Name;OS;Zq~zeus;Win2019;Controlador de domínio~hera;Win2019;Controlador de domínio~a1;Win2019;"));
+
+        assertThat(fleet.groups()).map(group -> Set.copyOf(group.machines())).containsExactly(Set.of("zeus", "hera"));
+    }
+
+    @Test
+    void aWordForDeviceDoesNotMeanDisposed() {
+        assertThat(servers(accepted(rows("Name;OS;Zq~a1;Win2019;Dispositivo~b1;Win2019;Disposed"))))
+                .isEqualTo("a1 2019");
     }
 
     @Test
