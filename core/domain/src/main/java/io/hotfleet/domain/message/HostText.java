@@ -54,11 +54,11 @@ public enum HostText implements MessageCode {
             "{0} {0|host|hosts} cannot restart without stopping a service",
             "{0} {0|Host kann|Hosts können} nicht neu starten, ohne einen Dienst zu stoppen"),
     CAUSE_HOST_HELD(
-            "Too many members of one service run on the same host. Such a host gets no update that needs a restart, and so no Windows update at all from the next baseline on.",
-            "Zu viele Mitglieder eines Dienstes laufen auf demselben Host. Ein solcher Host erhält kein Update mit Neustart und damit ab der nächsten Baseline gar kein Windows-Update mehr."),
+            "A service cannot do without the members that run on one host. Such a host gets no update that needs a restart, and so no Windows update at all from the next baseline on.",
+            "Ein Dienst kann auf die Mitglieder, die auf einem Host laufen, nicht verzichten. Ein solcher Host erhält kein Update mit Neustart und damit ab der nächsten Baseline gar kein Windows-Update mehr."),
     DO_MOVE_GUEST(
-            "Move a member to another host. If the service may stop for the restart, add it to allowOutages in the policy.",
-            "Verschieben Sie ein Mitglied auf einen anderen Host. Wenn der Dienst für den Neustart ausfallen darf, tragen Sie ihn in der Richtlinie unter allowOutages ein."),
+            "Move a member to another host, or give a cluster of two nodes a witness. If the service may stop for the restart, add it to allowOutages in the policy.",
+            "Verschieben Sie ein Mitglied auf einen anderen Host, oder geben Sie einem Cluster mit zwei Knoten einen Zeugen. Wenn der Dienst für den Neustart ausfallen darf, tragen Sie ihn in der Richtlinie unter allowOutages ein."),
     CAUSE_GUEST_NOT_BACK(
             "They went down with their host, and have not returned although the host has.",
             "Sie sind mit ihrem Host ausgefallen und nicht zurückgekehrt, obwohl der Host wieder läuft."),

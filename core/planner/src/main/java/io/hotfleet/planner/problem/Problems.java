@@ -19,6 +19,7 @@ import io.hotfleet.planner.progress.MachineConcern;
 import io.hotfleet.planner.progress.RolloutActions;
 import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.progress.UnitReader;
+import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.ring.LostReleases;
 import io.hotfleet.planner.rollout.Rollout;
@@ -161,7 +162,8 @@ public final class Problems {
                         .set(member.number()));
                 MachineProblems own = new MachineProblems(reader, facts, member, lacking);
                 List<Problem> found =
-                        own.all(!neverSeen.contains(member.number()), () -> obstacle(ahead, facts, reader.in()));
+                        own.all(!neverSeen.contains(member.number()), () -> obstacle(ahead, facts, reader.in())
+                                .or(() -> refusedSlot(facts, member, reader.in())));
                 own.spared(rollouts).ifPresent(found::add);
                 overdue.of(facts, member, lacking).ifPresent(problem -> {
                     // It says more than that the command has no result yet.
@@ -312,6 +314,15 @@ public final class Problems {
                         instanceof Decision.Hold hold
                 ? Optional.of(new Obstacle(hold.code(), hold.message()))
                 : Optional.empty();
+    }
+
+    /// No round holds a unit that another tool updates, so a report that makes its slots fail would go unnoticed.
+    private static Optional<Obstacle> refusedSlot(UnitReader.Facts unit, Member member, LiveView in) {
+        if (in.policy().installer() != Policy.Installer.EXTERNAL) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(RestartRules.alone(in.plan().definition(), unit.restraints())
+                .reportedDanger(unit.snapshot(), member, in.minute()));
     }
 
     /// Whether one of its machines, or the server of its witness, is about to return with its host.

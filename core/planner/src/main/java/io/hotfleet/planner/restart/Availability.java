@@ -236,6 +236,11 @@ record Availability(RestartRules rules) {
                 && cluster.cluster().outages().hasFailedWitness();
     }
 
+    boolean hasReportedDanger(UnitSnapshot unit) {
+        return unit.cluster() != null
+                && (hasFailedWitness(unit) || unit.nodes().stream().anyMatch(Node::isPaused));
+    }
+
     /// The minute until which the cluster's storage pool resynchronises after its last restart; 0 without a pool.
     long resynchronised(UnitSnapshot cluster) {
         return cluster.cluster().quorum().mode().pool() ? cluster.state().restedFrom() : 0;

@@ -50,6 +50,11 @@ public record RestartRules(
         return refusal == null || refusal.isTurn() ? null : refusal.obstacle();
     }
 
+    /// The same, but only while a node of the machine's cluster is paused or its witness has failed.
+    public @Nullable Obstacle reportedDanger(UnitSnapshot unit, Member member, long minute) {
+        return availability().hasReportedDanger(unit) ? refusalBeyondTurn(unit, member, minute) : null;
+    }
+
     private @Nullable Refusal judge(UnitSnapshot unit, @Nullable Member member, long minute) {
         boolean isAlone = !unit.unit().cluster() && (member == null || !related.concerns(member.number()));
         return isAlone ? null : new RestartCheck(this, unit, member, minute).refusal();

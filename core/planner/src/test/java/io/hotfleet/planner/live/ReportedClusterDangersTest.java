@@ -39,6 +39,21 @@ class ReportedClusterDangersTest extends HostStory {
     }
 
     @Test
+    void aPausedPeerIsAProblemWithAnotherInstallerUnlessItHoldsTheSlot() {
+        fleet.setPolicy(policy(EXTERNAL));
+        settle();
+        assertThat(slot("sql-2", "cau")).isEqualTo("GRANTED");
+        report("sql-2", NodeReport.Outcome.PROGRESS, null, ReportMeaning.PAUSED);
+        settle();
+        assertThat(Problems.of(fleet.context())).isEmpty();
+
+        fleet.releaseSlot(number("sql-2"));
+        settle();
+
+        assertThat(Problems.of(fleet.context())).singleElement().asString().contains("sql-1", "sql-2 is paused");
+    }
+
+    @Test
     void aPausedNodeMayRestartItself() {
         report("sql-1", NodeReport.Outcome.PROGRESS, null, ReportMeaning.PAUSED);
 
