@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,7 +46,11 @@ final class Outages {
     /// @param at of its silence or power loss; NEVER if it has only the mark
     /// @param release when the update that it has or is installing appeared
     /// @param updated whether it is installing that, or has just done so
-    private record Hit(long at, long release, boolean updated, Marks marks) {}
+    private record Hit(long at, long release, boolean updated, Node node) {
+        Marks marks() {
+            return node.marks();
+        }
+    }
 
     boolean isActive() {
         return active;
@@ -71,7 +75,7 @@ final class Outages {
         hits.entrySet()
                 .removeIf(hit -> topology.unitNumberOf(hit.getKey()) == 0
                         || (hit.getValue().at < in.minute() - RECENT_MINUTES
-                                && !hit.getValue().marks.has(Kind.OUTAGE)));
+                                && !hit.getValue().marks().has(Kind.OUTAGE)));
         List<Marks> marked = hits.isEmpty()
                 ? List.of()
                 : hits.values().stream()
@@ -80,7 +84,7 @@ final class Outages {
                         .toList();
         active = !marked.isEmpty();
         if (active && isOver(marked, in.minute())) {
-            change(in, units, counts, marks -> marks.without(Kind.OUTAGE));
+            change(in, units, counts, node -> node.marks().without(Kind.OUTAGE));
             hits.clear();
             active = false;
         } else if (news) {
@@ -89,9 +93,9 @@ final class Outages {
                 // Unlike a power loss, silence is noticed at once. If it is older, it has another cause.
                 long silentSince = active ? in.minute() - ONSET_MINUTES : since;
                 hits.values()
-                        .removeIf(hit -> hit.at < (hit.marks.has(Kind.SILENT) ? silentSince : since)
-                                && !hit.marks.has(Kind.OUTAGE));
-                change(in, units, counts, marks -> excused(marks, since, in.minute()));
+                        .removeIf(hit -> hit.at < (hit.marks().has(Kind.SILENT) ? silentSince : since)
+                                && !hit.marks().has(Kind.OUTAGE));
+                change(in, units, counts, node -> excused(node, since, in.minute()));
                 active = true;
             }
         }
@@ -128,7 +132,7 @@ final class Outages {
                                 at,
                                 has == null ? Minutes.NEVER : has.appears(),
                                 working || node.marks().changedAt(node.kb()) + Marks.WATCH_MINUTES >= in.minute(),
-                                node.marks()));
+                                node));
                 any = true;
             }
         }
@@ -178,7 +182,8 @@ final class Outages {
         return 2 * back > marked.size();
     }
 
-    private static Marks excused(Marks marks, long since, long minute) {
+    private static Marks excused(Node node, long since, long minute) {
+        Marks marks = node.marks();
         Marks now = marks.has(Kind.OUTAGE)
                 ? marks
                 : marks.without(Kind.OVERDUE).with(new Mark.Event(Kind.OUTAGE, null, minute, false));
@@ -187,25 +192,25 @@ final class Outages {
                     && loss.kind() == Kind.POWER_LOSS
                     && loss.at() >= since
                     && !marks.has(Kind.REPEATED_RESTART, loss.kb())) {
-                now = now.excusing(loss, loss.kb());
+                now = now.excusing(loss, node.kb());
             }
         }
         return now;
     }
 
-    private void change(LiveContext in, WorkingSet units, RolloutCounts counts, UnaryOperator<Marks> change) {
+    private void change(LiveContext in, WorkingSet units, RolloutCounts counts, Function<Node, Marks> change) {
         List<Integer> machines = hits.entrySet().stream()
-                .filter(hit -> !change.apply(hit.getValue().marks).equals(hit.getValue().marks))
+                .filter(hit -> !change.apply(hit.getValue().node).equals(hit.getValue().marks()))
                 .map(Map.Entry::getKey)
                 .toList();
         for (int from = 0; from < machines.size(); from += WorkingSet.UNITS_MAX) {
             List<Integer> some = machines.subList(from, Math.min(machines.size(), from + WorkingSet.UNITS_MAX));
             List<LiveState.NodeChange> changes = new ArrayList<>();
             in.state().lockNodes(some).forEach((machine, node) -> {
-                Node now = node.with(change.apply(node.marks()));
+                Node now = node.with(change.apply(node));
                 int unit = in.topology().unitNumberOf(machine);
                 changes.add(new LiveState.NodeChange(node, now));
-                hits.computeIfPresent(machine, (key, hit) -> new Hit(hit.at, hit.release, hit.updated, now.marks()));
+                hits.computeIfPresent(machine, (key, hit) -> new Hit(hit.at, hit.release, hit.updated, now));
                 counts.changed(unit);
                 if (units.numbers().contains(unit)) {
                     units.put(units.unit(unit).with(now));

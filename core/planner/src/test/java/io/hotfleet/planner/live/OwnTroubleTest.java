@@ -7,6 +7,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
@@ -363,6 +364,24 @@ class OwnTroubleTest extends FleetStory {
         finish("s-1");
         powerCut();
         assertThat(counts(FEBRUARY).unhealthy()).isZero();
+    }
+
+    @Test
+    void anOutageKeepsNoPowerLossFromBeforeAMachinesLastUpdate() {
+        create(GATE);
+        servers("s", 6);
+        settle();
+        restart("s-1", RestartCause.POWER_LOSS);
+        advance(Duration.ofMinutes(2));
+        finish("s-1");
+        settle();
+
+        names("s", 6).stream().skip(1).forEach(machine -> restart(machine, RestartCause.POWER_LOSS));
+        settle();
+
+        assertThat(node("s-1").marks().has(Mark.Kind.OUTAGE)).isTrue();
+        assertThat(node("s-1").marks().has(Mark.Kind.EXCUSED_RESTART)).isFalse();
+        assertThat(node("s-2").marks().has(Mark.Kind.EXCUSED_RESTART)).isTrue();
     }
 
     private void tested(String gate) {
