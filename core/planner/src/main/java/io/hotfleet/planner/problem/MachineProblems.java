@@ -390,7 +390,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                     ExposureText.DO_AWAIT_SUCCESSOR.of(),
                     obstacle.message()));
         }
-        return code.has(WaitCode.Trait.LASTING)
+        return code.has(WaitCode.Trait.LASTING) || (code == WaitCode.WITHDRAWN_COMMAND && dependsOnReport())
                 ? Optional.of(own(
                         ProblemKind.BLOCKED,
                         code.name(),
@@ -398,6 +398,14 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                         Remedies.forWait(code),
                         obstacle.message()))
                 : Optional.empty();
+    }
+
+    /// Without heartbeats, a withdrawn restart blocks its machine's partners until that reports, which it may never do.
+    /// A cluster's own node first gets the time that its restart would take.
+    private boolean dependsOnReport() {
+        return reader.in().live().heartbeatSeconds() == null
+                && facts.restraints().fences(facts.snapshot().unit()).stream()
+                        .allMatch(fence -> fence.until() <= reader.minute());
     }
 
     /// An agent that never fetches its command leaves no mark. But the unit's own time then stays in the window in

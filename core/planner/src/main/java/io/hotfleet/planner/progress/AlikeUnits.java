@@ -1,5 +1,6 @@
 package io.hotfleet.planner.progress;
 
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
@@ -71,12 +72,15 @@ final class AlikeUnits {
         UnitSnapshot unit = facts.snapshot();
         Kind ring = root.then(unit.unit().ring());
         Kind kind = ring;
+        // With another installer, a held host has no obstacle, but its ring does not wait for it.
+        HostedMachines hosts = reader.in().topology().dependencies().hosts();
         for (int i = 0; i < unit.nodes().size(); i++) {
             Node node = unit.nodes().get(i);
             Situation own = Situation.of(
                     node, unit.unit().members().get(i), reader.in().model().entitlements(), reader.minute());
             if (own == null
                     || reader.mayCountOthers(node)
+                    || hosts.isHeld(node.machine())
                     || (!facts.incidents().isEmpty() && facts.incidents().containsKey(node.machine()))) {
                 return null;
             }

@@ -6,6 +6,7 @@ import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.RequestAction;
+import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.restart.FleetHold;
 import java.time.Duration;
 import java.util.List;
@@ -143,5 +144,42 @@ class RareHostCombinationsTest extends HostStory {
 
         assertThat(slot("hv-1", "cau")).isEqualTo("HOST_HELD");
         assertThat(slot("sql-3", "cau")).isEqualTo("GRANTED");
+    }
+
+    @Test
+    void aHeldHostIsNotCountedLikeTheOtherHostsOfItsRing() {
+        create(AUTO, EXTERNAL, "'rings': [{'machines': ['hv-*'], 'pilot': false}, {'sharePercent': 100}]");
+        roles = List.of("hyper-v");
+        servers("hv", 3);
+        roles = List.of();
+        cluster("sql", 3);
+        place("hv-2", "sql-1", "sql-2");
+        settle();
+
+        assertThat(counts(FEBRUARY).excused()).isOne();
+    }
+
+    @Test
+    void anUndoThatWaitsForTheReportOfAWithdrawnRestartIsAProblem() {
+        heartbeatSeconds = null;
+        inJanuary();
+        create();
+        cluster("c", 3);
+        settle();
+        finish("c-1");
+        settle();
+        assertThat(open()).containsExactly("c-2" + RESTART);
+        steer(JANUARY).undo(BASELINE);
+        settle();
+        assertThat(obstacle("c-1")).isEqualTo("WITHDRAWN_COMMAND");
+        assertThat(problems(ProblemKind.BLOCKED)).isEmpty();
+
+        settle(Duration.ofHours(6));
+        assertThat(problems(ProblemKind.BLOCKED)).containsExactly("c-1");
+
+        report("c-2", Outcome.ONLINE, null, null);
+        settle();
+        assertThat(problems(ProblemKind.BLOCKED)).isEmpty();
+        assertThat(command("c-1").action()).isEqualTo(Command.Action.UNINSTALL);
     }
 }
