@@ -167,6 +167,7 @@ public record GuestStarts(LiveContext in, NearbyUnits units) {
     private Marks withEvidence(Node host, AwaitedGuests awaited, Marks marks) {
         List<String> updates = Stream.of(awaited.kb(), changedAt(host) > awaited.changedAt() ? host.kb() : null)
                 .filter(Objects::nonNull)
+                .filter(kb -> !ReportMarks.isNewer(in.plan(), product(host), awaited.kb(), kb))
                 .filter(kb -> !awaited.isMalfunction()
                         || suspects(marks).stream()
                                 .noneMatch(suspect -> ReportMarks.isNewer(in.plan(), product(host), suspect, kb)))

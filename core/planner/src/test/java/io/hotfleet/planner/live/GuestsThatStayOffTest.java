@@ -2,6 +2,7 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
@@ -256,6 +257,28 @@ class GuestsThatStayOffTest extends HostStory {
         lists("hv-1", "a");
         settle();
         assertThat(malfunctions()).isEmpty();
+    }
+
+    @Test
+    void anUndoBeforeTheVerdictDoesNotMakeTheEarlierHotpatchASuspect() {
+        String earlier = "KB9000002";
+        release("2024-10-08", Release.Kind.BASELINE, OLD);
+        release("2024-11-12", Release.Kind.HOTPATCH, earlier);
+        installed = earlier;
+        createPilot();
+        restartPilot(List.of(running("a")), List.of(stopped("a")));
+        steer(JANUARY).undo(BASELINE);
+        settle();
+        finish("hv-1");
+        settle();
+        advance(MINUTES);
+        report("hv-1", Outcome.INSTALLED, earlier, null);
+        settle();
+
+        settle(HALF_AN_HOUR);
+
+        assertThat(node("hv-1").kb()).isEqualTo(earlier);
+        assertThat(node("hv-1").marks().kbs(Mark.Kind.GUESTS_OFF)).containsExactly(BASELINE);
     }
 
     @Test
