@@ -200,7 +200,8 @@ final class Outages {
 
     private void change(LiveContext in, WorkingSet units, RolloutCounts counts, Function<Node, Marks> change) {
         List<Integer> machines = hits.entrySet().stream()
-                .filter(hit -> !change.apply(hit.getValue().node).equals(hit.getValue().marks()))
+                .filter(hit ->
+                        !change.apply(hit.getValue().node).equals(hit.getValue().marks()))
                 .map(Map.Entry::getKey)
                 .toList();
         for (int from = 0; from < machines.size(); from += WorkingSet.UNITS_MAX) {

@@ -2,12 +2,12 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.machine.AwaitedGuests;
+import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.memory.StateCopy;

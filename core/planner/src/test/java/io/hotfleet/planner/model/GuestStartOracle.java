@@ -59,7 +59,7 @@ final class GuestStartOracle {
                 .filter(guest -> (guest.up || isStarting(guest)) && !guest.migrates())
                 .forEach(guest -> restart.areOff.add(() -> !guest.up));
         world.otherVms.on(host).stream()
-                .filter(vm -> vm.running && !vm.staysOff)
+                .filter(vm -> (vm.running || (vm.returns && host.startsGuestsAt > world.now)) && !vm.staysOff)
                 .forEach(vm -> restart.areOff.add(() -> !vm.running));
         Restart earlier = restarts.put(host, restart);
         restart.mayCount = earlier != null && earlier.mayCount;
@@ -70,7 +70,8 @@ final class GuestStartOracle {
 
     /// Whether only its host's previous restart keeps it off.
     private static boolean isStarting(Server guest) {
-        return !guest.up && guest.upAt == guest.host.bootedAt + guest.startDelay;
+        return !guest.up
+                && (guest.upAt == guest.host.bootedAt + guest.startDelay || guest.upAt == guest.host.startsGuestsAt);
     }
 
     void accepted(Server host) {

@@ -248,6 +248,7 @@ final class HostAgents {
         if (server.job.isDownloading() && !beginInstaller(server)) {
             return;
         }
+        server.applied = server.job.update();
         if (!server.job.restart()) {
             finish(server);
         } else if (takeSlot(server)) {
@@ -271,7 +272,10 @@ final class HostAgents {
                 return false;
             }
         }
-        boolean isSlow = server.isSlow && server.job.action() == Command.Action.INSTALL && server.job.command() != null;
+        boolean isSlow = server.isSlow
+                && server.job.action() == Command.Action.INSTALL
+                && server.job.command() != null
+                && !server.job.update().equals(server.applied);
         server.job = server.job.installingUntil(world.now + (isSlow ? SLOW_MINUTES : 0));
         return !isSlow;
     }
@@ -298,6 +302,7 @@ final class HostAgents {
     private void finish(Server server) {
         Job job = server.job;
         endJob(server);
+        server.applied = null;
         String state = null;
         if (job.action() == Command.Action.INSTALL) {
             server.has = job.update();

@@ -70,12 +70,14 @@ final class RingOracle {
                 world.unit(machine).forEach(node -> node.held.begin());
             }
             // The trouble of a machine that lacks an update lasts until it has installed one.
-            if (machine.troubled.lasts() && machine.lacks(world.vendor.newestFor(machine))) {
+            boolean staysTroubled = machine.troubled.lasts() && machine.lacks(world.vendor.newestFor(machine));
+            if (staysTroubled && machine.cluster == null) {
                 continue;
             }
             if (isObstructed(machine)) {
                 world.unit(machine).forEach(node -> node.troubled.begin());
-            } else if (machine.cluster == null || world.unit(machine).stream().noneMatch(this::isObstructed)) {
+            } else if (!staysTroubled
+                    && (machine.cluster == null || world.unit(machine).stream().noneMatch(this::isObstructed))) {
                 machine.troubled.end(world.now);
             }
         }

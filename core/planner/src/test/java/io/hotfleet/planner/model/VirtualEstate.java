@@ -50,6 +50,9 @@ final class VirtualEstate {
 
         boolean isSlow;
 
+        /// The update that its installer has last applied. Windows does not apply it again while it awaits a restart.
+        Update applied;
+
         /// Whether an operator has accepted that its host interrupts its job.
         boolean mayBeInterrupted;
 
