@@ -52,6 +52,21 @@ final class GuessLines {
                         .formatted(question.example(), TableAnswers.options(leavingOut)));
     }
 
+    static List<String> aboutClients(TableMapping mapping) {
+        return mapping.tables().stream()
+                .flatMap(table -> table.columns().stream())
+                .flatMap(column -> column.values().stream()
+                        .filter(value -> value.origin() == TableMapping.Origin.GUESS
+                                && SystemName.isClientWithoutVersion(value.meaning()))
+                        .map(value ->
+                                "guess: \"%s\" is version 24H2 or later; for older ones, or to plan only servers, add %s"
+                                        .formatted(
+                                                value.text(),
+                                                TableAnswers.option(TableAnswers.value(
+                                                        column.heading(), value.text(), TableAnswers.LEAVE_OUT)))))
+                .toList();
+    }
+
     static Optional<String> aboutOpenVersions(TableMapping mapping) {
         boolean guessed = mapping.tables().stream()
                 .flatMap(table -> table.columns().stream())

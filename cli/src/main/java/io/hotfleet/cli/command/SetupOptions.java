@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -159,6 +160,12 @@ final class SetupOptions {
         int rowsMax = details.isRequested() ? Integer.MAX_VALUE : usualLimit;
         if (proposal.fleetFile() == null) {
             SetupProposal guessed = hasProposals(proposal) ? propose(columns, pace, true) : proposal;
+            Optional<ColumnQuestion> tie = guessed.questions().stream()
+                    .filter(SetupOptions::isAboutTiedNames)
+                    .findFirst();
+            if (tie.isPresent()) {
+                throw refusalOfTie(guessed, tie.get(), more -> propose(columns, pace, true, more), rowsMax, arguments);
+            }
             Optional<ColumnQuestion> codes = guessed.questions().stream()
                     .filter(SetupOptions::isAboutCodes)
                     .findFirst();
@@ -256,6 +263,32 @@ final class SetupOptions {
                 && question.headings().size() == 1;
     }
 
+    private static boolean isAboutTiedNames(ColumnQuestion question) {
+        return question.topic() == ColumnQuestion.Topic.NAME
+                && question.proposed().isEmpty();
+    }
+
+    /// Gives a whole command for each column that may have the names, because they can lack different answers.
+    private Failure refusalOfTie(
+            SetupProposal proposal,
+            ColumnQuestion tie,
+            Function<List<String>, SetupProposal> answered,
+            int rowsMax,
+            List<String> arguments) {
+        Messages.printTable(MappingLines.of(proposal.mapping(), folded));
+        Messages.print(MappingLines.oneLine("question: " + tie.withOptions()));
+        for (List<String> answer : List.of(tie.yes(), tie.no())) {
+            OpenPoints open = new OpenPoints(answered.apply(answer), window != null, rowsMax);
+            String chosen = TableAnswers.options(answer);
+            open.lines().forEach(line -> Messages.print(MappingLines.oneLine("with " + chosen + ": " + line)));
+            List<String> options = new ArrayList<>(List.of("--accept-proposals", chosen));
+            options.addAll(open.options());
+            Messages.print(MappingLines.oneLine((answer.equals(tie.yes()) ? "if yes" : "if no")
+                    + (open.legend().isEmpty() ? "," : open.legend()) + " run: " + again(arguments, options)));
+        }
+        return Failure.badInput("no file was written: two columns may have the names; run one of the commands above");
+    }
+
     private static boolean hasProposals(SetupProposal proposal) {
         return proposal.questions().stream()
                 .anyMatch(question -> !question.proposed().isEmpty());
@@ -268,6 +301,7 @@ final class SetupOptions {
                 .forEach(guess -> Messages.print(
                         MappingLines.oneLine("guess: " + (folded ? GuessLines.of(guess) : guess.withOptions()))));
         GuessLines.aboutOpenVersions(proposal.mapping()).ifPresent(Messages::print);
+        GuessLines.aboutClients(proposal.mapping()).forEach(line -> Messages.print(MappingLines.oneLine(line)));
         open.lines().forEach(line -> Messages.print(MappingLines.oneLine(line)));
     }
 

@@ -65,6 +65,31 @@ class InitTest {
     }
 
     @Test
+    void twoColumnsThatMayHaveTheNamesGetACommandEachAndNoFile() throws IOException {
+        Path table = Files.writeString(
+                folder.resolve("servers.csv"),
+                "Label,Inside,OS\nlab-app,app01,Win2019\nlab-db,db01,Win2016\nlab-new,,Win2019"
+                        + "\nlab-web,web01,Win2019\nlab-dns,dns01,Win2019\nlab-fs,fs01,Win2019\n");
+
+        Result result = run(
+                "init",
+                "-",
+                "--zone=UTC",
+                "--window=sat 22:00-04:00",
+                "--accept-proposals",
+                "--from",
+                table.toString());
+
+        assertThat(result.exitCode()).isEqualTo(2);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err())
+                .filteredOn(line -> line.contains("run: hotfleet init"))
+                .satisfiesExactly(
+                        yes -> assertThat(yes).contains("Label").doesNotContain("--leave-out-doubtful"),
+                        no -> assertThat(no).contains("Inside").endsWith("--leave-out-doubtful"));
+    }
+
+    @Test
     void anUnknownEnvironmentIsShownWithItsPlaceInTheOrder() throws IOException {
         String table = Files.writeString(folder.resolve("servers.csv"), """
                         Name;OS;Entorno

@@ -17,7 +17,7 @@ public enum InputText implements MessageCode {
     TOTAL_LINE("total in line {0}", "Summe in Zeile {0}"),
     NOTE_LINE("note in line {0}", "Anmerkung in Zeile {0}"),
     NAMELESS_LINE("row without a name in line {0}", "Eintrag ohne Namen in Zeile {0}"),
-    OTHER_SYSTEM_LINE("system other than Windows in line {0}", "anderes System als Windows in Zeile {0}"),
+    OTHER_SYSTEM_LINE("unsupported system in line {0}", "nicht unterstütztes System in Zeile {0}"),
     FIELDS_NOT_READ("fields not read: {0}", "nicht gelesene Felder: {0}"),
     COLUMNS_NOT_READ("columns not read: {0}", "nicht gelesene Spalten: {0}"),
     SHEETS_NOT_READ("sheets not read: {0}", "nicht gelesene Blätter: {0}"),

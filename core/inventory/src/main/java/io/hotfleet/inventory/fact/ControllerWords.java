@@ -17,7 +17,7 @@ public final class ControllerWords {
     /// Words before the title only qualify it. Most words after it make it something else, such as a backup.
     private static final Pattern TITLE = Pattern.compile("(\\S+ ){0,3}"
             + "(domain[ -]?controller|dom(ä|ae)nen-?controller|contr[oô]leur de domaine|controlador de dom[ií]nio)"
-            + "( #?[0-9]+| principal| secondaire| (for|in|at|of|and|für|und) .*)?\\.?");
+            + "( #?[0-9]+| principal| secondaire| prim[aá]rio| secund[aá]rio| (for|in|at|of|and|für|und) .*)?\\.?");
 
     /// These put the title in the past or the future, or give it to another server.
     private static final Set<String> DISTANCING = words("no not non never former formerly ex was demoted future planned"

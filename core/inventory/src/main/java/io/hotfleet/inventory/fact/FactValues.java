@@ -33,6 +33,8 @@ public final class FactValues {
     private static final Pattern KB_NUMBER = Pattern.compile("(?i)(?:KB[ -]?)?([0-9][.,' ]?[0-9]{3}[.,' ]?[0-9]{3})");
     private static final Pattern BUILD = Pattern.compile("(" + Pattern.quote(BUILD_PREFIX) + ")?" + Fact.BUILD_NUMBER);
 
+    private static final int LONG_PART_WORDS = 4;
+    private static final int LONG_CELL_WORDS = 8;
     private static final Pattern CONJUNCTION = Pattern.compile(" (and|und|et|&|\\+) ");
     private static final Pattern PREPOSITION =
             Pattern.compile(" (for|of|the|with|für|von|der|mit|à|de|du|des|pour|avec) ");
@@ -129,9 +131,14 @@ public final class FactValues {
     }
 
     private static List<Value> rolesOfText(Value value, String text) {
-        Stream<String> written = Stream.of(text.replaceAll("(?iu)dom(ä|ae)nen-?controller", "domain-controller")
+        List<String> parts = Stream.of(text.replaceAll("(?iu)dom(ä|ae)nen-?controller", "domain-controller")
                         .split("[|,;/、，；]+", -1))
-                .flatMap(part -> rolesOfPart(part, text.matches("(?s).*[|,;、，；].*")));
+                .map(PlainText::of)
+                .toList();
+        Stream<String> listed = parts.stream().flatMap(part -> rolesOfPart(part, text.matches("(?s).*[|,;、，；].*")));
+        Stream<String> written = isDescription(parts)
+                ? Stream.concat(rolesOfDescription(parts), listed.filter(MachineRole::isKnown))
+                : listed;
         Stream<String> implied =
                 ControllerWords.nameController(text) ? Stream.of(MachineRole.DOMAIN_CONTROLLER) : Stream.empty();
         return Stream.concat(written, implied)
@@ -141,23 +148,48 @@ public final class FactValues {
                 .toList();
     }
 
+    /// Whether the separators punctuate free text: one is within brackets, or a long cell has a long part.
+    private static boolean isDescription(List<String> parts) {
+        List<Integer> words = parts.stream()
+                .filter(part -> !MachineRole.isKnown(part))
+                .map(part -> part.split(" ", -1).length)
+                .toList();
+        boolean isLong = words.stream().anyMatch(count -> count >= LONG_PART_WORDS)
+                && words.stream().mapToInt(Integer::intValue).sum() >= LONG_CELL_WORDS;
+        return parts.size() > 1
+                && (isLong || parts.stream().anyMatch(part -> part.contains(" (") && !part.contains(")")));
+    }
+
+    /// Its first phrase, and the later ones that are single words or known roles.
+    private static Stream<String> rolesOfDescription(List<String> parts) {
+        List<String> phrases = parts.stream()
+                .flatMap(part -> Stream.of(part.split("[()]", -1)))
+                .map(String::strip)
+                .toList();
+        Stream<String> later = phrases.stream().skip(1).filter(one -> !one.contains(" ") || MachineRole.isKnown(one));
+        return Stream.concat(Stream.of(phrases.getFirst()), later).filter(MachineRole.SPELLING.asMatchPredicate());
+    }
+
     /// Spaces separate roles in `erp crm` and `Legacy WSUS`, but not in `Domain Controller`, `Legacy app` or `tier 1`,
-    /// nor before a bracket, nor in a cell that has commas for that. Prose such as `WSUS for clients` is one role,
-    /// besides the known ones that it mentions.
-    private static Stream<String> rolesOfPart(String text, boolean inList) {
-        String part = PlainText.of(text);
+    /// nor before a bracket, nor in a cell that has commas for that. Prose such as `WSUS for clients` or `SQL 2022`
+    /// is one role, besides the known ones that it mentions.
+    private static Stream<String> rolesOfPart(String part, boolean inList) {
         List<String> words = List.of(part.split(" ", -1));
         boolean phrase = (inList || words.stream().anyMatch(word -> word.matches("\\p{Lu}\\p{Ll}.*|[0-9.]+")))
                 && words.stream().noneMatch(MachineRole::isKnown);
         if (phrase || part.contains(" (") || MachineRole.isKnown(part)) {
             return Stream.of(part);
         }
+        List<String> joined = List.of(CONJUNCTION.split(part, -1));
+        if (joined.stream().allMatch(MachineRole::isKnown)) {
+            return joined.stream();
+        }
         Stream<String> roles = Stream.of(CONJUNCTION
                 .matcher(part)
                 .replaceAll(" ")
                 .replaceAll("(?i)(failover )?cluster (node|member)", "failover-cluster")
                 .split(" ", -1));
-        return PREPOSITION.matcher(part).find()
+        return PREPOSITION.matcher(part).find() || words.stream().anyMatch(word -> word.matches("[0-9.]+"))
                 ? Stream.concat(Stream.of(part), roles.filter(MachineRole::isKnown))
                 : roles;
     }

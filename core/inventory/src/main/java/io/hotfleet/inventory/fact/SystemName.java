@@ -45,6 +45,14 @@ public sealed interface SystemName {
                 && certainPart(text).equals(text);
     }
 
+    /// Such as "Windows 11 Pro", which is read as a supported version although it may be an older one.
+    static boolean isClientWithoutVersion(String text) {
+        return of(text) instanceof Supported supported
+                && Product.WINDOWS_11.id().equals(supported.facts().get(Fact.PRODUCT))
+                && !Parser.CLIENT_VERSION.matcher(Headings.key(text)).find()
+                && !text.matches("(?s).*(26[0-9]{3}|2024).*");
+    }
+
     /// vSphere also gives its label for Server 2022 to guests that are newer than itself.
     static boolean isOpenLabel(String text) {
         return text.equalsIgnoreCase("Microsoft Windows Server 2022 (64-bit)")

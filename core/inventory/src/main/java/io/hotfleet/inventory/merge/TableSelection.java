@@ -245,7 +245,15 @@ public final class TableSelection {
     }
 
     public boolean leavesOutCellsUnder(String heading) {
-        return entries(leaveOut, TableChoices.CELL).stream()
+        return hasCellsUnder(leaveOut, heading);
+    }
+
+    public boolean keepsCellsUnder(String heading) {
+        return hasCellsUnder(keep, heading);
+    }
+
+    private boolean hasCellsUnder(List<String> choices, String heading) {
+        return entries(choices, TableChoices.CELL).stream()
                 .anyMatch(entry -> Names.key(entry).startsWith(Names.key(heading + ":")));
     }
 

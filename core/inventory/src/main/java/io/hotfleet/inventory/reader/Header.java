@@ -67,7 +67,7 @@ record Header(Line line, Layout layout, Kind kind) {
                     && header.weight() == 1
                     && line.filledCells() > 2
                     && i > 0
-                    && lines.get(i - 1).filledCells() >= line.filledCells()
+                    && (lines.get(i - 1).filledCells() >= line.filledCells() || header.repeats(lines.get(i - 1)))
                     && lines.get(i - 1).cells().size() == line.cells().size();
             if (header != null
                     && !memberOfList
@@ -125,6 +125,12 @@ record Header(Line line, Layout layout, Kind kind) {
 
     boolean listsMachines() {
         return kind instanceof Machines || kind instanceof OfTool;
+    }
+
+    /// Whether the row above has the same word where this one seems to have the heading of the names.
+    private boolean repeats(Line above) {
+        int names = layout.index(Column.Other.NAME);
+        return above.filledCells() > 2 && names >= 0 && above.cell(names).equals(line.cell(names));
     }
 
     private boolean isLabel() {

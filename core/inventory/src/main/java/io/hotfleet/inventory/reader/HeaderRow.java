@@ -81,6 +81,20 @@ final class HeaderRow {
         return "Column " + (index + 1);
     }
 
+    /// The same header with unnamed columns at its end, if all rows have the same number of further cells.
+    static Line widened(Line header, List<Line> below) {
+        List<Line> rows = below.stream().filter(line -> line.filledCells() > 1).toList();
+        int width = rows.size() < 2 ? 0 : rows.getFirst().cells().size();
+        if (width <= header.cells().size()
+                || rows.stream().anyMatch(line -> line.cells().size() != width)
+                || rows.stream().allMatch(line -> line.cell(width - 1).isEmpty())) {
+            return header;
+        }
+        return new Line(
+                header.number(),
+                IntStream.range(0, width).mapToObj(header::cell).toList());
+    }
+
     /// The same header with the headings that answers give to its unnamed columns.
     static Line named(Line header, ColumnChoices choices) {
         return new Line(

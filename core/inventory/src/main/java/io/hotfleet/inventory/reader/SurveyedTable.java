@@ -2,6 +2,7 @@ package io.hotfleet.inventory.reader;
 
 import io.hotfleet.domain.apply.TableMapping.Origin;
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.PlainText;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// One table of machines as a [TableSurvey] finds it, even if it cannot be read yet.
@@ -140,6 +142,24 @@ public final class SurveyedTable {
     /// Another column that could have the names.
     public Optional<Integer> rivalNames(int proposed) {
         return NameCandidates.rival(layout, proposed).filter(index -> index < width());
+    }
+
+    /// Whether only the user can tell which of the two columns has the names.
+    public boolean areNamesTied(int proposed, int rival) {
+        return NameCandidates.isTie(layout, proposed, rival);
+    }
+
+    /// The column from which the names are read.
+    public Optional<Integer> names() {
+        return Optional.of(layout.index(Column.Other.NAME)).filter(index -> index >= 0 && index < width());
+    }
+
+    /// Whether a column beside that of the systems has their versions or builds.
+    public boolean hasVersions() {
+        return Stream.of(Fact.BUILD, Fact.OS_BUILD)
+                .map(fact -> layout.index(new Column.OfFact(fact)))
+                .anyMatch(
+                        index -> index >= 0 && index < width() && !values(index).isEmpty());
     }
 
     public Meaning meaning(int index) {

@@ -87,15 +87,26 @@ final class Table implements AutoCloseable {
     /// The user's answers can name another row, and columns that have no heading.
     private Optional<Header> header(Optional<Header> found) {
         Line line = namedRow.or(() -> found.map(Header::line)).orElseGet(() -> HeaderRow.byShape(head));
-        Line named = HeaderRow.named(line, choices);
+        Line named =
+                found.filter(Header::isOfKnownExport).isPresent() ? HeaderRow.named(line, choices) : completed(line);
         return namedRow.isEmpty() && named.cells().equals(line.cells())
                 ? found
                 : Header.in(named, below(line), choices);
     }
 
+    /// A separator without quotes in every row also makes the header seem short. So where shifted cells could go
+    /// unnoticed, it gets further columns only if the user has named its row.
+    private Line completed(Line line) {
+        Line wide = cells.canShift() ? HeaderRow.widened(line, below(line)) : line;
+        boolean mayBeShifted = !wide.equals(line)
+                && namedRow.isEmpty()
+                && new Layout(line.cells(), below(line), choices).hasFreeText();
+        return HeaderRow.named(mayBeShifted ? line : wide, choices);
+    }
+
     /// The header's row, also if its headings give no names.
     private Line headings() {
-        return header.map(Header::line).orElseGet(() -> HeaderRow.named(namedRow.orElseGet(this::byShape), choices));
+        return header.map(Header::line).orElseGet(() -> completed(namedRow.orElseGet(this::byShape)));
     }
 
     private Line byShape() {

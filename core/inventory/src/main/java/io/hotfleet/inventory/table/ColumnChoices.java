@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// `ignore=HEADING` a heading. That is one of the [ColumnUse]s.
 ///
 /// A mapping applies to every table that has the heading. It is an error if no table has it, unless the
-/// fleet only remembers the mapping.
+/// fleet only remembers the mapping. Only `name` can have several headings, for tables that call it differently.
 public final class ColumnChoices {
     static final int CHOICES_MAX = 50;
 
@@ -42,9 +42,10 @@ public final class ColumnChoices {
     private final TableSelection selection;
     private final Set<Column> required;
     private final Map<Column, String> headings;
+    private final List<String> nameHeadings;
     private final Map<ColumnUse, List<String>> uses = new EnumMap<>(ColumnUse.class);
 
-    /// The given uses whose heading no table has had yet.
+    /// The given uses, and one of several mappings of the names, whose heading no table has had yet.
     private final List<String> unusedAnswers;
 
     private final Set<Column> found = new HashSet<>();
@@ -102,6 +103,12 @@ public final class ColumnChoices {
         return mappings;
     }
 
+    public List<String> mappingsOfNames() {
+        return nameHeadings.stream()
+                .map(heading -> TableAnswers.column(heading, Column.Other.NAME.label()))
+                .toList();
+    }
+
     /// Whether the column's mapping is one of a [TableChoices#EXPORT].
     boolean keepsExport(Column column) {
         return selection.kept(TableChoices.EXPORT).stream()
@@ -138,12 +145,25 @@ public final class ColumnChoices {
         this.mappings = mappings;
         this.required = parse(required).keySet();
         this.headings = parse(mappings);
+        this.nameHeadings = mappings.stream()
+                .filter(ColumnChoices::isOfNames)
+                .map(ColumnChoices::heading)
+                .filter(heading -> !heading.isEmpty())
+                .distinct()
+                .toList();
         mappings.forEach(
                 mapping -> ColumnUse.in(mapping).ifPresent(use -> uses.computeIfAbsent(use, unused -> new ArrayList<>())
                         .add(heading(mapping))));
         this.unusedAnswers = new ArrayList<>(required);
         unusedAnswers.removeIf(mapping ->
                 heading(mapping).isEmpty() || ColumnUse.in(mapping).orElse(ColumnUse.IGNORE) == ColumnUse.IGNORE);
+        if (nameHeadings.size() > 1) {
+            required.stream().filter(ColumnChoices::isOfNames).forEach(unusedAnswers::add);
+        }
+    }
+
+    private static boolean isOfNames(String mapping) {
+        return parse(List.of(mapping)).containsKey(Column.Other.NAME);
     }
 
     private static Map<Column, String> parse(List<String> mappings) {
@@ -164,7 +184,11 @@ public final class ColumnChoices {
                 throw invalid("\"" + mapping + "\" must have the form COLUMN=HEADING, such as name=\"Server ID\"");
             }
             Column column = column(mapping.substring(0, equals));
-            if (headings.put(column, mapping.substring(equals + 1).strip()) != null) {
+            String earlier = headings.put(column, heading(mapping));
+            if (earlier != null
+                    && (column != Column.Other.NAME
+                            || earlier.isEmpty()
+                            || heading(mapping).isEmpty())) {
                 throw invalid("maps " + column.label() + " twice");
             }
         }
@@ -229,14 +253,18 @@ public final class ColumnChoices {
 
     /// Whether the user has mapped a column to this heading.
     public boolean names(String heading) {
-        return headings.values().stream().anyMatch(chosen -> same(chosen, heading));
+        return hasNames(heading) || headings.values().stream().anyMatch(chosen -> same(chosen, heading));
+    }
+
+    private boolean hasNames(String heading) {
+        return nameHeadings.stream().anyMatch(chosen -> same(chosen, heading));
     }
 
     /// The index of the heading that the user has chosen for the column; -1 if the table does not have it.
     public int indexIn(List<String> header, Column column) {
         String chosen = headings.getOrDefault(column, "");
         for (int i = 0; i < header.size(); i++) {
-            if (same(chosen, header.get(i))) {
+            if (column == Column.Other.NAME ? hasNames(header.get(i)) : same(chosen, header.get(i))) {
                 seen.add(column);
                 return i;
             }
@@ -255,7 +283,18 @@ public final class ColumnChoices {
     }
 
     /// Like [#indexIn], for a reader that goes on to use the column.
+    ///
+    /// @throws FleetInvalid if the table has two of the headings that are mapped to the names
     public int take(List<String> header, Column column) {
+        if (column == Column.Other.NAME && nameHeadings.size() > 1) {
+            List<String> both =
+                    header.stream().filter(this::hasNames).distinct().toList();
+            if (both.size() > 1) {
+                throw new FleetInvalid("--column maps name twice in one table: \"%s\" and \"%s\""
+                        .formatted(both.getFirst(), both.getLast()));
+            }
+            unusedAnswers.removeIf(mapping -> both.stream().anyMatch(used -> same(heading(mapping), used)));
+        }
         int index = indexIn(header, column);
         if (index >= 0) {
             found.add(column);

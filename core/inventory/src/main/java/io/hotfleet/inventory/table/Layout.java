@@ -221,6 +221,14 @@ public final class Layout {
                 .anyMatch(column -> column != Column.Other.NAME && column != Column.Other.REVISION);
     }
 
+    /// Whether a cell that has slipped into a neighbouring column, or lost its end, could pass for a valid one.
+    public boolean hasFreeText() {
+        return indexes.keySet().stream()
+                .anyMatch(column -> column instanceof Column.OfFact
+                        ? column.equals(new Column.OfFact(Fact.ROLES))
+                        : column != Column.Other.NAME);
+    }
+
     /// The headings of the columns that are read, other than the name.
     public Stream<String> factHeadings() {
         return indexes.values().stream()
@@ -464,7 +472,8 @@ public final class Layout {
             boolean used = choices.use(header.get(i))
                             .filter(use -> use != ColumnUse.IGNORE)
                             .isPresent()
-                    || choices.description(header.get(i)).isPresent();
+                    || choices.description(header.get(i)).isPresent()
+                    || choices.selection().keepsCellsUnder(header.get(i));
             if (!read.contains(i) && !header.get(i).isEmpty() && !used) {
                 String key = keys.get(i);
                 Optional<String> meant = tool != null

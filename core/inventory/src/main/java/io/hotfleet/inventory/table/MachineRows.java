@@ -220,9 +220,7 @@ public final class MachineRows {
 
     /// Such a row needs no valid name.
     private boolean isOtherSystem(Line line) {
-        Diagnostic exclusion =
-                line.cells().size() > widthMax ? null : facts.read(line).exclusion();
-        return exclusion != null && exclusion.code() == DiagnosticCode.NOT_WINDOWS;
+        return line.cells().size() <= widthMax && facts.read(line).exclusion() != null;
     }
 
     private boolean isLeftOut(String name, String group) {
@@ -299,8 +297,9 @@ public final class MachineRows {
         for (int i = widthMax; i < line.cells().size(); i++) {
             if (!line.cell(i).isEmpty()) {
                 throw new Location(inventory.name(), line.number(), "")
-                        .invalid("has %d cells, but the header has %d: put values that contain the separator in quotes"
-                                .formatted(line.cells().size(), widthMax));
+                        .invalid(
+                                "has %d cells, but the header has %d: put values that contain the separator in quotes; if all rows have further columns, name the header with --header-row ROW"
+                                        .formatted(line.cells().size(), widthMax));
             }
         }
     }

@@ -89,6 +89,34 @@ public final class NameCandidates {
                         .findFirst();
     }
 
+    /// Whether the rival names other machines, and neither its cells nor the headings speak against it.
+    public static boolean isTie(Layout layout, int proposed, int rival) {
+        NameCandidates candidates = new NameCandidates(layout);
+        Candidate first = candidates.of(proposed);
+        Candidate second = candidates.of(rival);
+        return !layout.hasNames()
+                && (second.headed() || !first.headed())
+                && !candidates.countsRows(rival)
+                && !candidates.repeats(rival)
+                && !PlacementColumn.mayHaveHosts(layout, rival)
+                && candidates.differ(proposed, rival);
+    }
+
+    private boolean repeats(int index) {
+        List<String> names = rows.stream()
+                .map(line -> name(line, index))
+                .filter(name -> !name.isEmpty())
+                .toList();
+        return names.stream().distinct().count() < names.size();
+    }
+
+    private boolean differ(int index, int other) {
+        return rows.stream()
+                .filter(line ->
+                        !name(line, index).isEmpty() && !name(line, other).isEmpty())
+                .anyMatch(line -> !HostName.mayBeOne(name(line, index), name(line, other)));
+    }
+
     /// A column that only counts the rows gives way to one that has names.
     private Optional<Candidate> best() {
         List<Candidate> ranked = ranked();

@@ -23,6 +23,12 @@ class RoleCellsTest {
     Legacy WSUS               | legacy wsus
     Accès à distance RDS      | accès-à-distance-rds rds
     DNS and DHCP              | dhcp dns
+    AD DS & DHCP              | dhcp domain-controller
+    Exchange 2019             | exchange exchange-2019
+    Jump host (RDS/ssh for admins) | jump-host rds
+    Line of business app, tier 1 | line-of-business-app tier-1
+    SQL 2019 Express Edition, named instance, port 1500, erp | erp sql-2019-express-edition sql-server
+    Kiosk; its image is kept under `D:` until the next audit | kiosk
     本番、検証                | 本番 検証
     Büro, C#, C++, dc本番     | büro c# c++ dc本番
     """)

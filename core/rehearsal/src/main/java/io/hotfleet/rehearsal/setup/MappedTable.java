@@ -9,8 +9,10 @@ import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.document.Cells.Line;
+import io.hotfleet.inventory.fact.SystemName;
 import io.hotfleet.inventory.reader.SurveyedTable;
 import io.hotfleet.inventory.reader.SurveyedTable.Meaning;
+import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.StateCells;
 import io.hotfleet.rehearsal.setup.ValueMeanings.Kind;
 import java.util.ArrayList;
@@ -153,7 +155,10 @@ final class MappedTable {
         }
         boolean isNewGroup =
                 index == groups && outcomes.doubtAboutGroup(value.text()).isPresent();
-        if (value.meaning().isEmpty() || isNewGroup) {
+        boolean completedElsewhere = meanings.get(index).label().equals(Column.PRODUCT.label())
+                && SystemName.of(value.text()) instanceof SystemName.Vague
+                && table.hasVersions();
+        if ((value.meaning().isEmpty() && !completedElsewhere) || isNewGroup) {
             values.getOrDefault(index, new HashMap<>())
                     .put(value.text(), new Value(value.text(), value.rows(), "", Origin.NONE, true));
         }

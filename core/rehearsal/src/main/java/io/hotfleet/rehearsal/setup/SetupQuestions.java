@@ -33,6 +33,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The questions that only the set-up asks. A live fleet does not keep them: without its name and product a machine is
@@ -108,29 +109,62 @@ final class SetupQuestions {
     /// About the first table whose headings give no usable names.
     ///
     /// @param isNew false for a live fleet, whose machines a guess must not rename
-    static Optional<ColumnQuestion> aboutNames(List<SurveyedTable> tables, boolean isNew) {
+    /// @param given the mappings of names so far; a further answer repeats them, or it would replace them
+    static Optional<ColumnQuestion> aboutNames(List<SurveyedTable> tables, boolean isNew, List<String> given) {
+        boolean someHaveNames = tables.stream().anyMatch(SurveyedTable::hasNames);
         for (SurveyedTable table : tables) {
-            Optional<Integer> names = table.proposedNames().filter(unused -> isNew || !table.hasNames());
-            if (names.isPresent()) {
-                String heading = table.heading(names.get());
-                List<String> no = table.rivalNames(names.get())
-                        .map(rival -> asNames(table, rival))
-                        .orElse(List.of(ColumnUse.IGNORE.of(heading)));
-                return Optional.of(new ColumnQuestion(
-                        Topic.NAME,
-                        List.of(heading),
-                        examples(table.values(names.get()).keySet()),
-                        asNames(table, names.get()),
-                        no,
-                        Proposal.YES));
+            boolean mayAsk = table.hasNames() ? isNew && given.isEmpty() : given.isEmpty() || someHaveNames;
+            Optional<Integer> names =
+                    mayAsk ? table.proposedNames().or(() -> knownNames(table, tables)) : Optional.empty();
+            if (names.isPresent() && !given.contains(namesUnder(table, names.get()))) {
+                return Optional.of(aboutNames(table, names.get(), given));
             }
         }
         return Optional.empty();
     }
 
-    private static List<String> asNames(SurveyedTable table, int column) {
-        String mapping = TableAnswers.column(table.heading(column), Column.Other.NAME.label());
-        return table.headerRow() == 0 ? List.of(mapping, TableAnswers.header(0)) : List.of(mapping);
+    private static ColumnQuestion aboutNames(SurveyedTable table, int names, List<String> given) {
+        Optional<Integer> rival = table.rivalNames(names);
+        boolean tied = rival.filter(other -> table.areNamesTied(names, other)).isPresent();
+        return new ColumnQuestion(
+                Topic.NAME,
+                List.of(table.heading(names)),
+                examples(table.values(names).keySet()),
+                asNames(table, names, given),
+                rival.map(other -> asNames(table, other, given))
+                        .orElse(List.of(ColumnUse.IGNORE.of(table.heading(names)))),
+                tied ? Proposal.NONE : Proposal.YES);
+    }
+
+    /// In a table without names, the column whose cells are mostly the names of another table.
+    private static Optional<Integer> knownNames(SurveyedTable table, List<SurveyedTable> tables) {
+        if (table.hasNames()) {
+            return Optional.empty();
+        }
+        Set<String> known = new HashSet<>();
+        tables.forEach(other -> other.names()
+                .ifPresent(index -> known.addAll(other.values(index).keySet())));
+        return IntStream.range(0, table.width())
+                .boxed()
+                .filter(index -> table.values(index).keySet().stream()
+                                        .filter(known::contains)
+                                        .count()
+                                * 2
+                        > table.values(index).size())
+                .findFirst();
+    }
+
+    private static List<String> asNames(SurveyedTable table, int column, List<String> given) {
+        List<String> answers = new ArrayList<>(given);
+        answers.add(namesUnder(table, column));
+        if (table.headerRow() == 0) {
+            answers.add(TableAnswers.header(0));
+        }
+        return List.copyOf(answers);
+    }
+
+    private static String namesUnder(SurveyedTable table, int column) {
+        return TableAnswers.column(table.heading(column), Column.Other.NAME.label());
     }
 
     /// About the systems and weekdays that are written in another language.

@@ -117,9 +117,11 @@ final class TableReading {
             chooseGroups(readsGroups, isNew);
         }
         ColumnChoices chosen = ColumnChoices.of(selection());
-        boolean namesGiven = ColumnChoices.of(with(choices)).isChosen(Column.Other.NAME);
+        ColumnChoices stated = ColumnChoices.of(with(choices));
         aboutColumns = new ArrayList<>();
-        SetupQuestions.aboutNames(tables, isNew).filter(unused -> !namesGiven).ifPresent(aboutColumns::add);
+        SetupQuestions.aboutNames(tables, isNew, stated.mappingsOfNames())
+                .filter(unused -> !stated.isOff(Column.Other.NAME))
+                .ifPresent(aboutColumns::add);
         aboutColumns.addAll(SetupQuestions.aboutValues(columns));
         if (isNew && !columns.isEmpty()) {
             aboutColumns.addAll(SetupQuestions.aboutColumns(columns, chosen, readsGroups.apply(columns.getFirst())));

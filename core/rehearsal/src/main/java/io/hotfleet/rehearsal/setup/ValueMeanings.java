@@ -85,7 +85,11 @@ record ValueMeanings(TableSelection selection, Set<String> guessed, Set<String> 
         if (meaning.isEmpty()) {
             return new Value(cell, rows, "", Origin.NONE, kind == Kind.ENVIRONMENT);
         }
-        boolean isGuess = kind == Kind.SYSTEM && restsOnGuess(meaning);
+        boolean isGuess = kind == Kind.SYSTEM
+                && (restsOnGuess(meaning)
+                        || (SystemName.isClientWithoutVersion(cell)
+                                && !table.hasVersions()
+                                && table.meaning(column).origin() != Origin.EXPORT));
         return new Value(cell, rows, meaning, isGuess ? Origin.GUESS : Origin.KNOWN, isGuess);
     }
 

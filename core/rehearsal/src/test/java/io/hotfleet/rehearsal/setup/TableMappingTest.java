@@ -381,6 +381,86 @@ class TableMappingTest {
     }
 
     @Test
+    void aSecondColumnThatRepeatsTheNamesIsNoTie() {
+        Source table = rows("Zq;Zr;OS~app01;app01.corp.example;Win2019~db01;db01.corp.example;Win2016");
+
+        assertThat(servers(accepted(table))).isEqualTo("app01 2019, db01 2016");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ignore=Nothing", "name=Zq", "name=Zr"})
+    void eachTableHasItsOwnHeadingForTheNames(String given) {
+        Source servers = Setups.source("servers.csv", "Zq,OS\napp01,Win2019\ndb01,Win2016", given);
+        Source disks = Setups.source("disks.csv", "Zr,Cores\napp01,4\napp01,4\napp01,4\ndb01,8\ndb01,8", given);
+
+        SetupProposal proposal = Setups.accepting(ANSWERS, servers, disks);
+        Fleet fleet = FleetReader.read(List.of(
+                Setups.source("fleet.yaml", proposal.fleetFile()),
+                new Source(servers.name(), servers.opener()),
+                new Source(disks.name(), disks.opener())));
+
+        assertThat(proposal.mappings()).contains("name=Zq", "name=Zr");
+        assertThat(servers(fleet)).isEqualTo("app01 2019, db01 2016");
+    }
+
+    @Test
+    void oneTableCannotHaveTwoColumnsOfNames() {
+        Source table = rows("Zq;Zr;OS~vm-1;app01;Win2019~vm-2;db01;Win2016", "name=Zq", "name=Zr");
+
+        assertThat(Setups.accepting(ANSWERS, table).problem()).contains("maps name twice in one table");
+    }
+
+    @Test
+    void aShortHeaderIsReadUnlessShiftedCellsCouldPassForValidOnes() {
+        String shifted = "Name,OS,Cluster~a1,Win2019, Standard,c1~a2,Win2019, Standard,c1";
+
+        assertThat(servers(accepted(rows("Name,OS,Disks~a1,Win2019,80,12~b1,Win2016,60,9"))))
+                .isEqualTo("a1 2019, b1 2016");
+        assertThat(Setups.accepting(ANSWERS, rows(shifted)).problem()).contains("has 4 cells, but the header has 3");
+    }
+
+    @Test
+    void aRowWithTheWordOfTheRowAboveIsNoHeader() {
+        Source table = rows("Zq;Zr;OS;Zs~app01;VM;Win2019;x~pbx01;VM;;x~web01;VM;Debian 12;x~db01;VM;Win2016;x");
+
+        assertThat(Setups.accepting(ANSWERS, table)
+                        .mapping()
+                        .tables()
+                        .getFirst()
+                        .headerRow())
+                .isOne();
+    }
+
+    @Test
+    void anUnsupportedSystemNeedsNoValidName() {
+        assertThat(servers(accepted(rows("Name;OS~a1;Win2019~All desks (first floor);Windows 10"))))
+                .isEqualTo("a1 2019");
+    }
+
+    @Test
+    void aColumnWhoseStatesAreKeptIsNotListedAsUnread() {
+        Source table = rows("Name;OS;Status~a1;Win2019;Attivo~b1;Win2019;Attivo", "keep=cell=Status: Attivo");
+
+        assertThat(accepted(table).diagnostics()).map(Diagnostic::message).noneMatch(text -> text.contains("not read"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Name;OS~a1;Windows 11 Pro                                   | GUESS
+            Name;OS~a1;Windows 11 Pro 25H2                              | KNOWN
+            Name;OS;OS version~a1;Windows 11 Pro;10.0.26100             | KNOWN
+            Name;OS;OS version;Window~a1;Windows Server;2019;Sat 25-99  | KNOWN
+            """)
+    void aSystemIsInDoubtOnlyIfNoColumnHasItsVersion(String rows, TableMapping.Origin origin) {
+        TableMapping.Table table =
+                Setups.accepting(ANSWERS, rows(rows)).mapping().tables().getFirst();
+
+        assertThat(table.columns().get(1).values())
+                .map(TableMapping.Value::origin)
+                .containsExactly(origin);
+    }
+
+    @Test
     void aRowThatIsLeftOutForLackOfANameIsShownWithItsLine() {
         Source table = rows("Name;OS~a1;Win2019~;Win2016", "leaveOut=machine=");
 
@@ -392,7 +472,8 @@ class TableMappingTest {
     @Test
     void controllersAreFoundInPortuguese() {
         Fleet fleet = accepted(
-                rows("Name;OS;Zq~zeus;Win2019;Controlador de domínio~hera;Win2019;Controlador de domínio~a1;Win2019;"));
+                rows(
+                        "Name;OS;Zq~zeus;Win2019;Controlador de domínio~hera;Win2019;Controlador de domínio secundário~a1;Win2019;"));
 
         assertThat(fleet.groups()).map(group -> Set.copyOf(group.machines())).containsExactly(Set.of("zeus", "hera"));
     }
