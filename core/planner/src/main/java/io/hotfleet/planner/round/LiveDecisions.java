@@ -132,10 +132,20 @@ final class LiveDecisions {
                         && !before.node(report.machine()).marks().has(Mark.Kind.SUPERSEDED, report.kb())) {
                     units.put(units.of(before.unit()).due(minute + NotOffered.RETRY_MINUTES));
                 }
+                wakeForExpiry(units.of(before.unit()));
             } else if (report.outcome().installs() && report.command() != 0) {
                 answering.add(report.machine());
             }
         }
+    }
+
+    /// A request can expire during the pause that follows a deferral.
+    private void wakeForExpiry(UnitSnapshot unit) {
+        long due = unit.state().due();
+        for (Node node : unit.nodes()) {
+            due = node.marks().hasRequest() ? Math.min(due, node.marks().nextChange(minute)) : due;
+        }
+        units.put(unit.due(due));
     }
 
     RoundResult decide(RolloutGates rollouts, List<Unit> swept) {

@@ -122,9 +122,9 @@ final class LiveRound {
                 || backlog
                 || woken;
         RoundResult result = decisions.decide(rollouts, more ? List.of() : swept);
+        // A unit that has just been decided may sleep until its next window.
+        new MachineReview(in, rollouts, units).endCommandMarks();
         if (!result.withdrawn().isEmpty()) {
-            // Their units may now sleep until the next window.
-            new MachineReview(in, rollouts, units).endWithdrawnCommands();
             new RequestEndings(in, units).settle();
         }
         liveness.settle(reached);

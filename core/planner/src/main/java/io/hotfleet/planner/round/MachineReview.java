@@ -81,11 +81,13 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         changed.save();
     }
 
-    /// For a round that has withdrawn commands after [#run].
-    void endWithdrawnCommands() {
+    /// For the units whose commands the round has withdrawn after [#run], or that it has loaded only then.
+    void endCommandMarks() {
         MarkChanges changed = new MarkChanges(in, units);
         for (UnitSnapshot unit : units.snapshots()) {
-            unit.nodes().forEach(node -> changed.put(node, withoutEndedCommand(unit, node, node.marks())));
+            if (unit.hasMarks()) {
+                unit.nodes().forEach(node -> changed.put(node, withoutEndedCommand(unit, node, node.marks())));
+            }
         }
         changed.save();
     }

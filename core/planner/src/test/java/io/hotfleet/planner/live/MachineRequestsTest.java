@@ -16,6 +16,7 @@ import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.MachineRequest;
 import io.hotfleet.planner.rollout.MachineRequest.Scope;
 import io.hotfleet.planner.rollout.RolloutId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -103,6 +104,23 @@ class MachineRequestsTest extends FleetStory {
         answer("web-1", Outcome.DEFERRED, "Windows Update is busy");
 
         assertThat(slot("web-1", "cau")).isEqualTo("NODE_REPORT");
+    }
+
+    @Test
+    void aRequestEndsWhenItExpiresDuringThePauseAfterADeferral() {
+        create();
+        servers("web", 1);
+        settle();
+        long expiry = fleet.minute() + MachineRequest.MINUTES_DEFAULT;
+        submit("r", RESTART, "web-1");
+        for (settle(); fleet.minute() < expiry; settle(Duration.ofMinutes(1))) {
+            if (!open().isEmpty()) {
+                answer("web-1", Outcome.DEFERRED, "Windows Update is busy");
+                settle(Duration.ZERO);
+            }
+        }
+
+        assertThat(node("web-1").marks().hasRequest()).isFalse();
     }
 
     @Test
