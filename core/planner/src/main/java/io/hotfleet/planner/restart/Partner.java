@@ -97,7 +97,17 @@ record Partner(
 
     @Override
     public boolean partnerGoesDownToo() {
-        return rules.related().hosts().carries(restarting, link.machine());
+        return rules.related().hosts().carries(restarting, link.machine())
+                && !(affected.isGuest() && partnerIsDown() && mayBeOnAnotherHost());
+    }
+
+    /// Several hosts claim the partner, so this one may have only a copy, and the service may depend on its other guest.
+    private boolean mayBeOnAnotherHost() {
+        return rules.related().dependencies().serviceMap().placements().hostsOf(link.machine()).stream()
+                        .map(guest -> guest.host().machine())
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     @Override

@@ -121,6 +121,19 @@ class CopiesOfGuestsTest extends HostStory {
     }
 
     @Test
+    void aPossibleCopyDoesNotLetItsHostStopTheLastControllerThatIsUp() {
+        createHosts("'allowOutages': ['domain-controllers']");
+        hold("hv-1");
+        switchOff("dc-1");
+        listsVms("hv-1", stopped("dc-1"));
+        listsVms("hv-2", stopped("dc-1"), running("dc-2"));
+        settle();
+        assertThat(guestsOf("hv-2")).containsExactly("dc-1", "dc-2");
+
+        assertThat(slot("hv-2", "cau")).isEqualTo("NODE_DOWN");
+    }
+
+    @Test
     void clonesAreMatchedByName() {
         createClones("dc-1", "dc-2");
         listsVms("hv-1", cloned("First", "DC-1.corp.example"));
