@@ -1,5 +1,6 @@
 package io.hotfleet.planner.ring;
 
+import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
@@ -139,6 +140,13 @@ public record Clearance(
                 .findFirst()
                 .map(trait -> awaiting(member.name(), trait))
                 .orElse(null);
+    }
+
+    /// Whether the missing pilot is that of an update, and not of a role. The later rings then wait for it too, so
+    /// nothing is gained by passing the machine.
+    public static boolean lacksPilotOfUpdate(Obstacle obstacle) {
+        return obstacle.message().is(RolloutReason.PILOT_MISSING)
+                && Kb.isValid(obstacle.message().arguments().getLast().toString());
     }
 
     /// @param name of the machine or ring that waits

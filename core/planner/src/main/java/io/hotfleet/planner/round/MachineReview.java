@@ -11,6 +11,7 @@ import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.selection.CumulativeChoice;
@@ -259,7 +260,9 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
     }
 
     private static boolean isStuck(@Nullable Obstacle held) {
-        return held != null && (held.code().isOwnTrouble() || held.code() == WaitCode.NODE_REPORT);
+        return held != null
+                && (held.code().isOwnTrouble() || held.code() == WaitCode.NODE_REPORT)
+                && !Clearance.lacksPilotOfUpdate(held);
     }
 
     /// A window has two turns, so that a stand-in can still use the second. A machine misses no turn during a freeze.

@@ -250,6 +250,22 @@ class OwnTroubleTest extends FleetStory {
     }
 
     @Test
+    void ringsKeepTheirOrderWhileTheWholeProductWaitsForItsPilot() {
+        create(AUTO, """
+                'rings': [{'machines': ['first']}, {'machines': ['second'], 'pilot': false, 'soakMinutes': 60},
+                    {'machines': ['third'], 'pilot': false, 'sharePercent': 100}]""");
+        register(null, List.of("first", "second", "third"));
+        settle();
+        workWithout(DAY.multipliedBy(2), machine -> answer(machine, Outcome.DEFERRED, "the disk is full"), "first");
+        assertThat(status(FEBRUARY)).isEqualTo("HELD PILOT_MISSING");
+
+        steer(FEBRUARY).accept(List.of("first"));
+        settle();
+
+        assertThat(open()).contains("second " + HOTPATCH).doesNotContain("third " + HOTPATCH);
+    }
+
+    @Test
     void stopErrorsBeyondThePilotsCountFromThree() {
         tested(AUTO);
         work();
