@@ -101,7 +101,8 @@ record Partner(
                 && !(affected.isGuest() && partnerIsDown() && mayBeOnAnotherHost());
     }
 
-    /// Several hosts claim the partner, so this one may have only a copy, and the service may depend on its other guest.
+    /// Several hosts claim the partner, so this one may have only a copy, and the service may depend on its other
+    // guest.
     private boolean mayBeOnAnotherHost() {
         return rules.related().dependencies().serviceMap().placements().hostsOf(link.machine()).stream()
                         .map(guest -> guest.host().machine())

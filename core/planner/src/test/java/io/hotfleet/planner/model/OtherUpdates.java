@@ -293,6 +293,10 @@ final class OtherUpdates {
                         && !world.isMissing(machine));
     }
 
+    boolean isBlocked(String kb) {
+        return find(kb).blocked;
+    }
+
     private boolean isWanted(Other other) {
         List<String> excluded = Objects.requireNonNullElse(world.policy.excludeOtherUpdates(), List.of());
         return (world.policy.otherUpdates() == Policy.OtherUpdates.INSTALL

@@ -231,11 +231,19 @@ final class RingOracle {
     /// Another product's machine delays nobody if it is troubled, or waits for a troubled one.
     private boolean isDelayed(Machine earlier, Update update) {
         if (earlier.runs(update)) {
-            return mayBePassed(earlier, update);
+            return mayBePassed(earlier, update) || mayLackPilotOfRole(earlier, update);
         }
         return world.machines.stream()
                 .anyMatch(other ->
                         other.ring <= earlier.ring && (other.troubled.covers(update) || other.isIrregular(update)));
+    }
+
+    /// While a role's pilot is missing, only that role waits, so the rings go on without its machines.
+    private boolean mayLackPilotOfRole(Machine machine, Update update) {
+        return autoGate.covers(update)
+                && world.machines.stream()
+                        .anyMatch(pilot ->
+                                world.isPilot(pilot) && pilot.sharesRoleWith(machine) && pilot.troubled.covers(update));
     }
 
     private boolean isUnderWay(Update update) {

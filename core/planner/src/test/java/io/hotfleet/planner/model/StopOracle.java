@@ -57,6 +57,7 @@ record StopOracle(World world) {
                 && command.otherKbs().isEmpty();
         return (hasOneRollout ? isHalted(update) : !world.halted.isEmpty())
                 || !world.blocked.isEmpty()
+                || command.otherKbs().stream().anyMatch(world.others::isBlocked)
                 || (world.policy.needsApproval() && !(hasOneRollout && world.approved.contains(update.rollout)))
                 || world.suspicions.mayExist()
                 || world.rollouts().stream()
