@@ -36,6 +36,9 @@ final class GuestStartOracle {
         /// Whether nothing but the update has kept them off, all the time.
         boolean isCertain;
 
+        /// Whether a guest had failed so shortly before the host's slot that it still counted as running.
+        boolean hadUnnoticedFailure;
+
         long returnedAt = Minutes.NEVER;
         long lastOff;
 
@@ -61,6 +64,9 @@ final class GuestStartOracle {
         world.otherVms.on(host).stream()
                 .filter(vm -> (vm.running || (vm.returns && host.startsGuestsAt > world.now)) && !vm.staysOff)
                 .forEach(vm -> restart.areOff.add(() -> !vm.running));
+        restart.hadUnnoticedFailure = !world.has(Feature.NO_HEARTBEATS)
+                && world.estate.guestsOf(host).stream()
+                        .anyMatch(guest -> !guest.up && guest.failedAt + World.HEARTBEAT_MINUTES >= host.job.begun());
         Restart earlier = restarts.put(host, restart);
         restart.mayCount = earlier != null && earlier.mayCount;
         restart.isCertain = host.job.action() == Command.Action.INSTALL
@@ -110,15 +116,29 @@ final class GuestStartOracle {
         }
     }
 
+    /// Without heartbeats, only the host's next list shows that a guest runs again.
+    private boolean hasOutdatedList(Server host) {
+        return world.has(Feature.NO_HEARTBEATS)
+                && host.lastList != null
+                && world.estate.guestsOf(host).stream()
+                        .anyMatch(guest -> guest.up
+                                && host.lastList.stream()
+                                        .anyMatch(
+                                                vm -> !vm.running() && vm.name().equalsIgnoreCase(guest.name)));
+    }
+
     private void observe(Server host, Restart restart) {
         boolean isOff = restart.areHalfOff();
+        boolean isFailedGuestOff = restart.hadUnnoticedFailure
+                && world.estate.guestsOf(host).stream().anyMatch(guest -> !guest.up);
         restart.returnedAt = Math.min(restart.returnedAt, host.up ? world.now : Minutes.NEVER);
-        restart.lastOff = isOff ? world.now : restart.lastOff;
+        restart.lastOff = isOff || isFailedGuestOff || hasOutdatedList(host) ? world.now : restart.lastOff;
         restart.isCertain &= isOff && (!host.up || host.startsGuestsAt > world.now);
         // A guest that moves away leaves the total, so fewer than half of the former guests can be enough.
         boolean isAnyOff = restart.areOff.stream().anyMatch(BooleanSupplier::getAsBoolean);
-        restart.mayCount |=
-                (isOff || (isAnyOff && world.hasAny(Feature.MOVES, Feature.DECLARED_PLACEMENTS, Feature.COPY)))
-                        && world.now >= restart.returnedAt + START_MINUTES - SLACK_MINUTES;
+        restart.mayCount |= (isOff
+                        || isFailedGuestOff
+                        || (isAnyOff && world.hasAny(Feature.MOVES, Feature.DECLARED_PLACEMENTS, Feature.COPY)))
+                && world.now >= restart.returnedAt + START_MINUTES - SLACK_MINUTES;
     }
 }
