@@ -12,6 +12,7 @@ import io.hotfleet.patch.rollout.LiveTest;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.patch.testing.MailServer;
 import io.hotfleet.patch.webhook.message.Watcher;
+import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.report.Format;
 import io.hotfleet.report.plan.PlanReport;
 import io.hotfleet.report.wording.Language;
@@ -270,7 +271,8 @@ class MessageTest extends LiveTest {
         fleet.gone(machine);
         assertThat(mail()).isEmpty();
 
-        clock.move(Duration.ofMinutes(15));
+        // The fleet has its own clock, whose last jump its machines may not have reported yet.
+        clock.move(Duration.ofMinutes(15 + LiveFleet.BUSY_JUMP_MINUTES));
         assertThat(mail()).contains("1 machine has not come back", "- " + machine);
     }
 
