@@ -35,6 +35,10 @@ public record SheetView(String id, TableMapping.Table table, List<ColumnView> co
                     : null;
         }
 
+        public boolean wasRead() {
+            return row.outcome() == Outcome.READ;
+        }
+
         public boolean looksLikeSectionHeading() {
             return row.looksLikeSectionHeading();
         }
