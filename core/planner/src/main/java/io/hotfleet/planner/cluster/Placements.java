@@ -134,8 +134,23 @@ public final class Placements {
     }
 
     public boolean isReportedRunning(int machine) {
-        return hostsOf(machine).stream()
-                .anyMatch(guest -> guest.report() != null && guest.report().running());
+        return hostsOf(machine).stream().anyMatch(Placements::isListedAsRunning);
+    }
+
+    /// Whether it is stopped on one host, and only hosts that are stopped themselves still list it as running.
+    public boolean runsOnlyOnStoppedHosts(int machine) {
+        List<Guest> reported = hostsOf(machine).stream()
+                .filter(guest -> guest.report() != null)
+                .toList();
+        return reported.stream().anyMatch(guest -> !isListedAsRunning(guest))
+                && reported.stream().anyMatch(Placements::isListedAsRunning)
+                && reported.stream()
+                        .filter(Placements::isListedAsRunning)
+                        .allMatch(guest -> isReportedStopped(guest.host().machine()));
+    }
+
+    private static boolean isListedAsRunning(Guest guest) {
+        return guest.report() != null && guest.report().running();
     }
 
     /// Whether it has stopped on the host where it ran last. A former host's older report may still have it running,

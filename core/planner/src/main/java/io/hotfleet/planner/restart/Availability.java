@@ -251,7 +251,9 @@ record Availability(RestartRules rules) {
         boolean lacksHeartbeats = rules.fleet().heartbeatSeconds() == null || isNeverSeen(machine);
         return lacksHeartbeats
                 && !placements().hostsOf(machine).isEmpty()
-                && (placements().isReportedStopped(machine) || placements().hasStoppedAfterMove(machine));
+                && (placements().isReportedStopped(machine)
+                        || placements().hasStoppedAfterMove(machine)
+                        || placements().runsOnlyOnStoppedHosts(machine));
     }
 
     /// False if the machine is down, silent or has never been seen.

@@ -36,6 +36,20 @@ class CopiesOfGuestsTest extends HostStory {
     }
 
     @Test
+    void aCopyOnAHostThatIsOffDoesNotStandForAStoppedGuest() {
+        heartbeatSeconds = null;
+        createHosts();
+        servers("nested", 1);
+        lists("hv-1", "dc-1", "nested-1");
+        lists("nested-1", "dc-1");
+        advance(Duration.ofMinutes(20));
+
+        listsVms("hv-1", stopped("dc-1"), stopped("nested-1"));
+
+        assertThat(refusal("dc-2")).contains("dc-1", "stopped");
+    }
+
+    @Test
     void aDismissalEndsOnceTheCopyHasBeenGoneForAnHour() {
         createReported();
         lists("hv-2", "dc-1", "dc-2");
