@@ -59,7 +59,8 @@ public final class HostName {
         return label.substring(0, Math.min(label.length(), NETBIOS_CHARS));
     }
 
-    private static String label(String name) {
+    /// The name without its domain, in lower case.
+    public static String label(String name) {
         int dot = name.indexOf('.');
         return (dot < 0 ? name : name.substring(0, dot)).toLowerCase(Locale.ROOT);
     }

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /// The distinct cells of one column, with the machines that have them. Each is judged once, however large the table is.
 
 final class ColumnCells {
+    /// Such as FR or TX, for a country or a state.
+    static final Predicate<String> PLACE_CODE = Pattern.compile("[A-Z]{2}").asMatchPredicate();
+
     private static final int DISTINCT_MAX = 200;
     private static final int SHOWN_MAX = 8;
     private static final int SHOWN_CHARS_MAX = 200;

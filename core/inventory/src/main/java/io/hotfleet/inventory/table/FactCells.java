@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,7 +44,7 @@ final class FactCells {
     /// Large tables repeat a few combinations of values, and each is then read once.
     private static final int REMEMBERED_MAX = 10_000;
 
-    private static final Pattern MARKETING_VERSION = Pattern.compile("(?i)2[0-9]H[12]|10([.,]0)?");
+    private static final Pattern MARKETING_VERSION = Pattern.compile("(?i)(?<release>2[0-9]H[12])|10([.,]0)?");
 
     /// The version of a workstation beside a column that says only "Windows". A bare 10 may be that of any kernel.
     private static final Pattern CLIENT_VERSION =
@@ -197,7 +198,8 @@ final class FactCells {
             } else if (!named) {
                 return null;
             }
-            String version = text(Fact.BUILD).matches("(?i)2[0-9]H[12]") ? " " + text(Fact.BUILD) : "";
+            Matcher marketing = MARKETING_VERSION.matcher(text(Fact.BUILD));
+            String version = marketing.matches() && marketing.group("release") != null ? " " + marketing.group() : "";
             return switch (SystemName.of(corrected(system) + version)) {
                 case SystemName.Supported supported -> {
                     facts.putAll(supported.facts());

@@ -185,7 +185,7 @@ public final class NameCandidates {
     }
 
     private static double likeness(String name, List<String> all) {
-        String label = name.split("\\.", -1)[0];
+        String label = HostName.label(name);
         if (label.length() == 1) {
             return 0;
         }

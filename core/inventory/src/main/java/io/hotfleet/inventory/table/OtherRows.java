@@ -92,7 +92,7 @@ public final class OtherRows {
         return cell.length() <= LABEL_CHARS_MAX && TOTAL.matcher(cell).matches();
     }
 
-    private static boolean isNumber(String cell) {
+    static boolean isNumber(String cell) {
         return !cell.isEmpty()
                 && Character.isDigit(cell.charAt(0))
                 && NUMBER.matcher(cell).matches();

@@ -158,7 +158,9 @@ final class PartnerCells {
     }
 
     static boolean isLabel(String cell) {
-        return !MachineRows.namesNoCluster(cell) && !cell.matches("[nN0]") && !ValueSpellings.isUnknown(cell);
+        return !MachineRows.namesNoCluster(cell)
+                && !Boolean.FALSE.equals(ValueSpellings.flag(cell))
+                && !ValueSpellings.isUnknown(cell);
     }
 
     /// Returns whether the cell names the server of another row.
@@ -195,7 +197,7 @@ final class PartnerCells {
     }
 
     private static Stream<String> shortNames(String machine) {
-        String name = machine.toLowerCase(Locale.ROOT).split("\\.", -1)[0];
+        String name = HostName.label(machine);
         String rest = name.substring(name.indexOf('-') + 1);
         boolean telling = !rest.isEmpty()
                 && Character.isLetter(rest.charAt(0))

@@ -31,6 +31,7 @@ final class ScheduleCells {
             matching("(bi-?)?(weekly|monthly)|daily|quarterly|fortnightly|täglich|wöchentlich|monatlich");
     private static final Predicate<String> LENGTH =
             matching("[0-9]{1,3}([.,]5)? ?(h|hrs?|hours?|std\\.?|stunden|min|minutes)");
+    private static final Predicate<String> QUARTER = Pattern.compile("00?|15|30|45").asMatchPredicate();
     private static final Predicate<String> OFFSET = matching("(pt|[tdj])? ?\\+ ?[0-9]{1,2}( ?d| days?)?");
     private static final Predicate<String> CRON =
             matching("(cron|rate)\\(.*|([0-9]{1,2} ){2,3}[-0-9*?,/L]+ [-0-9*?,/]+ \\S+( \\*)?");
@@ -140,11 +141,11 @@ final class ScheduleCells {
                 cell -> ForeignDays.areIn(cell) && !TIMESTAMP.matcher(cell).find()))) {
             add(column, null, Evidence.SCHEDULE);
         } else if (column.most(ScheduleCells::isDays)) {
-            // FR and SA are also countries.
+            // FR and SA are also countries, and MON may stand for monitoring.
             add(
                     column,
                     Other.WINDOW_DAY,
-                    column.all(cell -> cell.matches("[A-Z]{2}|MON")) ? Evidence.COMPLEMENT : Evidence.SCHEDULE);
+                    column.all(ColumnCells.PLACE_CODE.or("MON"::equals)) ? Evidence.COMPLEMENT : Evidence.SCHEDULE);
         } else if (column.most(cell -> ANY_TIME.matcher(cell).find()
                 && (hasDay.test(cell)
                         || (!TIMESTAMP.matcher(cell).find()
@@ -292,11 +293,11 @@ final class ScheduleCells {
     /// A quarter of an hour, as a workbook stores it.
     private static boolean isFractionOfDay(String cell) {
         String time = WindowCells.time(cell);
-        return !time.equals(cell) && cell.length() > 4 && time.matches("..:(00|15|30|45)");
+        return !time.equals(cell) && cell.length() > 4 && time.indexOf(':') == 2 && QUARTER.test(time.substring(3));
     }
 
     private static boolean isMinutes(ColumnCells column) {
-        return column.all(cell -> cell.matches("00?|15|30|45"));
+        return column.all(QUARTER);
     }
 
     private static boolean isWithin(ColumnCells column, int least, int most) {

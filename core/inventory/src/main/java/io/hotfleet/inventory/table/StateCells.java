@@ -167,7 +167,7 @@ public final class StateCells {
         Predicate<String> open = cell -> !passes(cell) && !kept.test(cell) && !reported.test(cell);
         // "State" is also part of an address.
         boolean headed = column.isHeaded(FLAG_HEADING)
-                || (ofServer && column.isHeaded(HEADING) && !column.all(cell -> cell.matches("[A-Z]{2}")));
+                || (ofServer && column.isHeaded(HEADING) && !column.all(ColumnCells.PLACE_CODE));
         boolean byCells = ofServer && column.most(stopped.or(cell -> is(cell, IN_SERVICE)));
         if (!(headed || byCells || column.any(out)) || !column.any(headed || byCells ? open : open.and(out))) {
             return Optional.empty();

@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.SystemName;
+import io.hotfleet.windows.WindowsBuild;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -115,7 +116,9 @@ public final class SystemCells {
     }
 
     private static boolean isBuild(String cell, boolean evenWithoutRevision) {
-        boolean ofWindows = cell.matches("(10\\.0\\.|14393|17763|20348|26[12]00).*");
+        boolean ofWindows = cell.startsWith("10.0.")
+                || WindowsBuild.LIST.stream()
+                        .anyMatch(known -> known.product() != null && cell.startsWith(String.valueOf(known.build())));
         return ofWindows && Sample.buildPrecision(cell) >= (evenWithoutRevision ? 1 : 2);
     }
 }

@@ -15,7 +15,13 @@ import java.util.stream.IntStream;
 /// @param states more than one if, for example, the download and the installation each have theirs
 
 public record UpdateResults(int kb, List<Integer> states) {
-    private static final Pattern KB = Pattern.compile("(?is)[345][0-9]{6}|(?!.*KB.*KB).*KB ?[0-9]{7}(?![0-9]).*");
+    /// A bare number, or a text that names one KB.
+    private static final Pattern KB =
+            Pattern.compile("(?is)(?:(?=[345][0-9]{6}\\z)|(?!.*KB.*KB).*KB ?)(?<number>[0-9]{7})(?![0-9]).*");
+
+    /// What was tried, which is no result. A removal is one, because it leaves the update missing.
+    private static final Pattern ACTION = Pattern.compile("(?i)install(ation)?");
+
     private static final Pattern INSTALLED =
             Pattern.compile("installed|installiert|succeeded|success(ful)?|erfolgreich|completed?");
     private static final Pattern NOT_INSTALLED = Pattern.compile(
@@ -25,7 +31,6 @@ public record UpdateResults(int kb, List<Integer> states) {
     private static final Pattern OF_OTHER_THINGS = HeadingWords.beginning(
             "download scan approv backup sync agent client missing needed supersed asset serial ticket change cost");
     static final Column KB_COLUMN = new Column.OfFact(Fact.KB);
-    private static final Pattern NUMBER = Pattern.compile("(?i)(?:^|KB ?)([0-9]{7})");
     private static final int CELL_CHARS_MAX = 500;
 
     /// For a list with several rows for each machine, and nothing about its schedule.
@@ -65,11 +70,11 @@ public record UpdateResults(int kb, List<Integer> states) {
 
     /// Empty unless the row says that its update is installed.
     Optional<String> installed(Line line) {
-        Matcher number = NUMBER.matcher(line.cell(kb));
+        Matcher number = KB.matcher(line.cell(kb));
         return isKb(line.cell(kb))
-                        && number.find()
+                        && number.matches()
                         && INSTALLED.matcher(Headings.key(state(line))).matches()
-                ? Optional.of("KB" + number.group(1))
+                ? Optional.of("KB" + number.group("number"))
                 : Optional.empty();
     }
 
@@ -93,13 +98,13 @@ public record UpdateResults(int kb, List<Integer> states) {
             return Optional.empty();
         }
         List<Integer> withRemovals = columns.stream()
-                .filter(i -> states.contains(i) || sample.most(i, cell -> cell.matches("(?i)(un)?install(ation)?")))
+                .filter(i -> sample.most(i, ACTION.asMatchPredicate().or(UpdateResults::isResult)))
                 .toList();
         return columns.stream()
                 .filter(i -> sample.most(i, UpdateResults::isKb))
                 // A bare number may as well be that of an asset.
                 .filter(i -> sample.keys().get(i).matches(".*(kb|arti|patch|update|hotfix).*")
-                        || sample.most(i, cell -> !cell.matches("[0-9]+")))
+                        || sample.most(i, cell -> !OtherRows.isNumber(cell)))
                 .max(Comparator.comparing(i -> sample.most(i, cell -> cell.contains("KB"))))
                 .map(kb -> new UpdateResults(kb, withRemovals));
     }
@@ -113,7 +118,7 @@ public record UpdateResults(int kb, List<Integer> states) {
     public String state(Line line) {
         return states.stream()
                 .map(line::cell)
-                .filter(cell -> !cell.matches("(?i)install(ation)?"))
+                .filter(ACTION.asMatchPredicate().negate())
                 .min(Comparator.comparing(
                         cell -> INSTALLED.matcher(Headings.key(cell)).matches()))
                 .filter(cell -> !cell.isEmpty())

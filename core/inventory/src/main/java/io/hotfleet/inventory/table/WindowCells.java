@@ -6,6 +6,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow.Rule;
 import io.hotfleet.domain.fleet.MaintenanceWindow.Weekly;
 import io.hotfleet.domain.fleet.ScheduleDays;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.table.Column.Other;
 import java.time.LocalTime;
 import java.util.EnumMap;
@@ -74,9 +75,7 @@ public record WindowCells(Map<Other, String> cells) {
         if (!get(Other.WINDOW_START).isEmpty()) {
             recurrence = recurrence.replaceFirst(" effective .*", "");
         }
-        return String.join(" ", assumesDaily() ? "daily" : recurrence, week, rest)
-                .strip()
-                .replaceAll(" +", " ");
+        return PlainText.of(String.join(" ", assumesDaily() ? "daily" : recurrence, week, rest));
     }
 
     /// In a table without days, it counts from Patch Tuesday.
@@ -153,6 +152,11 @@ public record WindowCells(Map<Other, String> cells) {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /// A recurrence as Configuration Manager words it.
+    static boolean isOfConfigurationManager(String cell) {
+        return cell.startsWith("Occurs ");
     }
 
     /// French and Portuguese write 22:00 as 22h00.

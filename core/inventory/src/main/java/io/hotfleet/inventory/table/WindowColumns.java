@@ -227,7 +227,7 @@ final class WindowColumns {
         String heading = Headings.key(heading(Other.WINDOW_LENGTH));
         boolean inHours = heading.matches(".*((?<!t)h|hrs|hours|std|stunden)");
         if (heading.matches(".*min(s|utes|uten)?|minute.*")
-                || (!inHours && cell(line, Other.WINDOW_RECURRENCE).startsWith("Occurs "))) {
+                || (!inHours && WindowCells.isOfConfigurationManager(cell(line, Other.WINDOW_RECURRENCE)))) {
             return text + "m";
         }
         double number = Double.parseDouble(text.replace(',', '.'));

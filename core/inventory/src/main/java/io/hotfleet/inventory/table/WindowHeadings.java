@@ -109,7 +109,7 @@ final class WindowHeadings {
         String key = keys.get(index);
         return PARTS.getOrDefault(part, SUSPECT).matcher(key).matches()
                 || (part == Other.ZONE && key.equals("zone") && any(index, WindowCells.ZONE))
-                || (part == Other.WINDOW_RECURRENCE && !key.isEmpty() && any(index, Pattern.compile("^Occurs ")));
+                || (part == Other.WINDOW_RECURRENCE && !key.isEmpty() && sample.values(index).anyMatch(WindowCells::isOfConfigurationManager));
     }
 
     /// Those of the unread columns that the user has not switched off, and that look like part of a window.

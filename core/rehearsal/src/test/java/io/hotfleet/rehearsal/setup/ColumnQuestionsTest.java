@@ -437,6 +437,7 @@ class ColumnQuestionsTest {
         Host,What,Job,How~a1,KB5131080,Completed,Installed~a2,KB5131080,Completed,Failed~a3,KB5131080,Completed, | 11 | SUFFICES UNKNOWN UNKNOWN
         Host,What,How~a1,KB5131080,Installed~a1,KB5122871,Installed~a2,KB5131080,Failed~a2,KB5122871,Installed | 11 | SUFFICES MISSING
         Host,What,Action,How~a1,KB5131080,Install,Succeeded~a2,KB5131080,Uninstall,Succeeded | 11 | SUFFICES UNKNOWN
+        Host,What,Action,How~a1,KB5131080,Install,Succeeded~a2,KB5131080,Remove,Succeeded | 11 | SUFFICES UNKNOWN
         """)
     void buildsAndResultsAreFoundInCells(String rows, int month, String states) {
         List<Source> files = List.of(Setups.source("servers.csv", rows.replace('~', '\n')));
