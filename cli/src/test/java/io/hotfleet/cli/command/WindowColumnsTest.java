@@ -28,6 +28,8 @@ class WindowColumnsTest {
             Patch day,Offset,Start,End | Second Tuesday,2,20:00,23:00 | 14T20:00 |
             Patch day,Patch time | Sun,０１：００～０５：００ | 17T01:00 |
             window_start,window_end | 02:30,04:30 | 13T02:30 |
+            Window | wed 02:00-05:00; sun 02:00-06:00 | 13T02:00 |
+            Wartungsfenster | Mi 02:00-05:00; So 02:00-06:00 | 13T02:00 |
             Maintenance window | 1 AM - 4 AM | 13T01:00 |
             CollectionName,Description,StartTime,Duration,IsGMT | B,Occurs the Fourth Sunday of every 1 months effective 2/4/2024 9:00 PM,2/4/2024 9:00:00 PM,240,True | 24T21:00 |
             Description,Duration,IsEnabled,IsGMT | Occurs every 1 weeks on Friday effective 3/1/2024 10:00 PM,180,True,False | 15T22:00 |
@@ -64,6 +66,7 @@ class WindowColumnsTest {
             Maintenance window,Notes | Sat 22:00-04:00,only the 3rd Saturday | Notes looks like part
             Maintenance window,Region | Sat 22:00-04:00,America/Denver | Region looks like part
             Maintenance window,Zone | Sat 22:00-04:00,Eastern | Zone looks like part
+            day,start_h,end_h | 2,2,5 | Numbers for days are ambiguous
             Downtime | Sun 01:00-05:00 | --column ignore="Downtime"
             window_start,window_end,Group | 02:30,04:30,Prod-Sat | Group looks like part
             StartTime,Duration,Maintenance window name,Patch schedule | 21:00,4,,B | looks like part

@@ -8,6 +8,9 @@ public enum WindowText implements MessageCode {
     PART_UNREAD(
             "looks like part of a maintenance window, but is not read, so servers could restart outside their window",
             "sieht wie ein Teil eines Wartungsfensters aus, wird aber nicht gelesen, sodass Server außerhalb ihres Fensters neu starten könnten"),
+    DAYS_NUMBERED(
+            "{0}. Numbers for days are ambiguous, because a week may begin with Sunday or Monday, and with 0 or 1. Give each server one row, and name its days in a column \"Window\", as in \"wed 02:00-05:00; sun 02:00-06:00\"",
+            "{0}. Zahlen für Tage sind mehrdeutig, weil eine Woche mit Sonntag oder Montag und mit 0 oder 1 beginnen kann. Geben Sie jedem Server eine Zeile, und nennen Sie seine Tage in einer Spalte „Wartungsfenster“, etwa \"Mi 02:00-05:00; So 02:00-06:00\""),
     PART_CONTRADICTS(
             "it does not fit the window {0} (--column ignore=\"{1}\" ignores the column)",
             "das passt nicht zum Wartungsfenster {0} (--column ignore=\"{1}\" ignoriert die Spalte)"),

@@ -2,10 +2,8 @@ package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.ColumnQuestion;
-import io.hotfleet.domain.message.WindowText;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.Headings;
-import io.hotfleet.inventory.document.Location;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,7 +43,7 @@ public final class ColumnFindings {
 
     final Set<String> describedOtherwise = new HashSet<>();
 
-    private @Nullable Location unreadSchedule;
+    private @Nullable FleetInvalid unreadSchedule;
     private boolean onlyWithoutWindow;
 
     public void seen(String heading) {
@@ -84,7 +82,7 @@ public final class ColumnFindings {
         possiblePlacements.put(question, placements);
     }
 
-    public void refuse(Location schedule) {
+    public void refuse(FleetInvalid schedule) {
         unreadSchedule = schedule;
     }
 
@@ -100,7 +98,7 @@ public final class ColumnFindings {
 
     /// Why it fails if a machine of this file has no window.
     Optional<FleetInvalid> refusalWithoutWindow() {
-        return Optional.ofNullable(unreadSchedule).map(place -> place.invalid(WindowText.PART_UNREAD.of()));
+        return Optional.ofNullable(unreadSchedule);
     }
 
     public List<ColumnQuestion> questions() {

@@ -31,7 +31,8 @@ final class ScheduleCells {
             matching("(bi-?)?(weekly|monthly)|daily|quarterly|fortnightly|täglich|wöchentlich|monatlich");
     private static final Predicate<String> LENGTH =
             matching("[0-9]{1,3}([.,]5)? ?(h|hrs?|hours?|std\\.?|stunden|min|minutes)");
-    private static final Predicate<String> QUARTER = Pattern.compile("00?|15|30|45").asMatchPredicate();
+    private static final Predicate<String> QUARTER =
+            Pattern.compile("00?|15|30|45").asMatchPredicate();
     private static final Predicate<String> OFFSET = matching("(pt|[tdj])? ?\\+ ?[0-9]{1,2}( ?d| days?)?");
     private static final Predicate<String> CRON =
             matching("(cron|rate)\\(.*|([0-9]{1,2} ){2,3}[-0-9*?,/L]+ [-0-9*?,/]+ \\S+( \\*)?");
@@ -279,6 +280,13 @@ final class ScheduleCells {
         return parts.containsKey(index)
                 || layout.indexes().entrySet().stream()
                         .anyMatch(read -> read.getValue() == index && WindowHeadings.isPart(read.getKey()));
+    }
+
+    /// Whether the column has days of the week as numbers, which every tool counts in its own way.
+    static boolean numbersDays(ColumnCells column) {
+        return WindowHeadings.namesDays(column.heading())
+                && column.all(cell -> PlainText.number(cell) != null)
+                && isWithin(column, 0, 7);
     }
 
     static boolean isDays(String cell) {

@@ -7,6 +7,8 @@ import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.WindowText;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Location;
@@ -120,12 +122,14 @@ final class ScheduleQuestion {
         boolean refused = !restricting.isEmpty() || (windows.isEmpty() && isSchedule(all));
         if (refused) {
             int index = restricting.isEmpty() ? all.getFirst().column().index() : restricting.firstKey();
-            inventory
-                    .columns()
-                    .refuse(new Location(
-                            inventory.name(),
-                            restricting.getOrDefault(index, headerLine),
-                            layout.header().get(index)));
+            Location place = new Location(
+                    inventory.name(),
+                    restricting.getOrDefault(index, headerLine),
+                    layout.header().get(index));
+            boolean numbered =
+                    columns.stream().anyMatch(column -> column.index() == index && ScheduleCells.numbersDays(column));
+            Message unread = WindowText.PART_UNREAD.of();
+            inventory.columns().refuse(place.invalid(numbered ? WindowText.DAYS_NUMBERED.of(unread) : unread));
         }
         List<ColumnCells> apart = otherHours(all, !windows.isEmpty());
         List<Part> parts = apart.isEmpty()

@@ -69,6 +69,12 @@ final class WindowHeadings {
                 || column == Other.WINDOW_LENGTH_MINUTES;
     }
 
+    static boolean namesDays(String heading) {
+        return PARTS.getOrDefault(Other.WINDOW_DAY, SUSPECT)
+                .matcher(Headings.key(heading))
+                .matches();
+    }
+
     /// The zone that a heading names; empty if it names none.
     static String zoneOf(String heading) {
         Matcher zoned = WITH_ZONE.matcher(heading);
@@ -109,7 +115,9 @@ final class WindowHeadings {
         String key = keys.get(index);
         return PARTS.getOrDefault(part, SUSPECT).matcher(key).matches()
                 || (part == Other.ZONE && key.equals("zone") && any(index, WindowCells.ZONE))
-                || (part == Other.WINDOW_RECURRENCE && !key.isEmpty() && sample.values(index).anyMatch(WindowCells::isOfConfigurationManager));
+                || (part == Other.WINDOW_RECURRENCE
+                        && !key.isEmpty()
+                        && sample.values(index).anyMatch(WindowCells::isOfConfigurationManager));
     }
 
     /// Those of the unread columns that the user has not switched off, and that look like part of a window.
