@@ -102,7 +102,7 @@ record Partner(
     }
 
     /// Several hosts claim the partner, so this one may have only a copy, and the service may depend on its other
-    // guest.
+    /// guest.
     private boolean mayBeOnAnotherHost() {
         return rules.related().dependencies().serviceMap().placements().hostsOf(link.machine()).stream()
                         .map(guest -> guest.host().machine())
