@@ -19,6 +19,10 @@ record HostedFleets(Client client) {
     /// Only the stored reports say that each host carries a domain controller. The host's next list repeats the
     /// dismissed guest, which stays dismissed.
     private static void restartHostsInTurn(StoredFleet fleet) {
+        // The restarting host has reported OFFLINE. The fleet has no heartbeats, so only ONLINE ends that.
+        String restarting = fleet.items("/changes").path(0).required("machine").asText();
+        fleet.call("POST", "/reports", "[{\"machine\": \"%s\", \"seq\": 2, \"outcome\": \"ONLINE\"}]".formatted(restarting));
+
         assertThat(fleet.carryOutCommandsOneAtATime()).containsExactlyInAnyOrder("host-1", "host-2");
 
         fleet.call("PUT", "/machines/host-1/agent/guests", """
