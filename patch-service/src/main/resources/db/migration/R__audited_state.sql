@@ -25,7 +25,8 @@ begin
             where fleet = (select fleet from fleet where id = $2)) s
         union all
         select 'group ' || s.name::text collate "default", to_json(s) from (
-            select name, kind, machines from machine_group where fleet = (select fleet from fleet where id = $2)) s
+            select name, kind, machines, max_unavailable, min_available, proposed
+            from machine_group where fleet = (select fleet from fleet where id = $2)) s
         union all
         select format('machines (%s; %s; %s)', product, roles, window_text), json_build_object('count', count(*))
         from machine where fleet = (select fleet from fleet where id = $2) group by product, roles, window_text;
@@ -38,7 +39,8 @@ begin
         where f.id = $2;
     when 'group' then return query
         select k, to_json(s) from fleet f, unnest($3) k, lateral (
-            select kind, machines from machine_group where fleet = f.fleet and lower(name) = lower(k collate "C") offset 0) s
+            select kind, machines, max_unavailable, min_available, proposed
+            from machine_group where fleet = f.fleet and lower(name) = lower(k collate "C") offset 0) s
         where f.id = $2;
     when 'machine' then return query
         select k, to_json(s) from fleet f, unnest($3) k, lateral (

@@ -36,7 +36,13 @@ final class FileRelations {
         Policy policy = Policy.DEFAULT
                 .with(PolicySetting.PLACEMENTS, inventory.placements())
                 .with(PolicySetting.ALLOW_OUTAGES, inventory.allowOutages());
-        this.model = DeclaredTopology.of(servers, clusters, inventory.groups(), policy)
+        this.model = DeclaredTopology.of(
+                        servers,
+                        clusters,
+                        inventory.groups().stream()
+                                .map(InventoryView.InventoryGroup::group)
+                                .toList(),
+                        policy)
                 .dependencies();
     }
 

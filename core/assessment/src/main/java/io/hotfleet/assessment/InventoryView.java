@@ -1,7 +1,10 @@
 package io.hotfleet.assessment;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.cluster.GroupLimits;
+import io.hotfleet.domain.cluster.LimitsBody;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.Window;
@@ -22,7 +25,7 @@ public record InventoryView(
         List<String> leftOut,
         List<String> warnings,
         List<InventoryCluster> clusters,
-        List<MachineGroup> groups,
+        List<InventoryGroup> groups,
         List<Placement> placements,
         List<String> allowOutages) {
     /// @param witness none | disk | file-share | cloud
@@ -44,6 +47,32 @@ public record InventoryView(
             @Nullable Window window,
             @Nullable List<String> resourceIds,
             Facts facts) {}
+
+    /// A limit is a number, or a share such as `25%`.
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record InventoryGroup(
+            String name,
+            MachineGroup.Kind kind,
+            List<String> machines,
+            @Nullable Object maxUnavailable,
+            @Nullable Object minAvailable,
+            @Nullable Boolean proposed) {
+        static InventoryGroup of(MachineGroup group) {
+            GroupLimits limits = group.limits().withoutDefaults();
+            return new InventoryGroup(
+                    group.name(),
+                    group.kind(),
+                    group.machines(),
+                    MemberCount.written(limits.maxUnavailable()),
+                    MemberCount.written(limits.minAvailable()),
+                    limits.proposed());
+        }
+
+        public MachineGroup group() {
+            return new MachineGroup(
+                    name, kind, machines, new LimitsBody(maxUnavailable, minAvailable, proposed).limits());
+        }
+    }
 
     static InventoryView of(AzureFleet read) {
         Fleet fleet = PatchLevels.unknown(read.fleet());
@@ -70,7 +99,7 @@ public record InventoryView(
                 fleet.leftOut().stream().map(LeftOut::machine).toList(),
                 fleet.conflicts(),
                 clusters,
-                fleet.groups(),
+                fleet.groups().stream().map(InventoryGroup::of).toList(),
                 fleet.policy().allPlacements(),
                 Objects.requireNonNullElse(fleet.policy().allowOutages(), List.of()));
     }

@@ -3,6 +3,7 @@ package io.hotfleet.apply;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.cluster.LimitsBody;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.ClusteredRole;
@@ -91,9 +92,25 @@ public record Declaration(
             @Nullable String updateSource,
             Map<String, Object> facts) {}
 
-    public record Group(String group, String kind, List<String> machines) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Group(
+            String group,
+            String kind,
+            List<String> machines,
+            @Nullable Object maxUnavailable,
+            @Nullable Object minAvailable,
+            @Nullable Boolean proposed,
+            @Nullable LimitsBody initial) {
         static Group of(MachineGroup group) {
-            return new Group(group.name(), group.kind().word(), group.machines());
+            LimitsBody stated = LimitsBody.of(group.stated());
+            return new Group(
+                    group.name(),
+                    group.kind().word(),
+                    group.machines(),
+                    stated.maxUnavailable(),
+                    stated.minAvailable(),
+                    stated.proposed(),
+                    group.initial() == null ? null : LimitsBody.of(group.initial()));
         }
     }
 

@@ -3,13 +3,21 @@ package io.hotfleet.domain.cluster;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// Machines that back each other up, so that no two of them may be unavailable at the same time. A machine can be in
-/// several groups, and in a cluster as well.
+/// Machines that back each other up, so that only one of them, or as many as its [GroupLimits] allow, may be
+/// unavailable at a time. A machine can be in several groups, and in a cluster as well.
 ///
 /// @param name unique in the fleet, ignoring case, and spelled like a machine's name
 /// @param machines 2 to [#MACHINES_MAX] different machines, named as the fleet names them
-public record MachineGroup(String name, Kind kind, List<String> machines) {
+/// @param stated the limits that a fleet file or a request states, or that are stored
+/// @param initial the limits with which a table creates the group; null unless a table has it
+public record MachineGroup(
+        String name,
+        Kind kind,
+        List<String> machines,
+        GroupLimits stated,
+        @Nullable GroupLimits initial) {
     public static final int MACHINES_MIN = 2;
     public static final int MACHINES_MAX = 1_000;
 
@@ -17,7 +25,42 @@ public record MachineGroup(String name, Kind kind, List<String> machines) {
         machines = List.copyOf(machines);
     }
 
-    /// Why the machines belong together. The rule is the same for every kind.
+    public MachineGroup(String name, Kind kind, List<String> machines) {
+        this(name, kind, machines, GroupLimits.NONE);
+    }
+
+    public MachineGroup(String name, Kind kind, List<String> machines, GroupLimits stated) {
+        this(name, kind, machines, stated, null);
+    }
+
+    /// The limits in effect.
+    public GroupLimits limits() {
+        if (kind != Kind.GENERAL) {
+            return GroupLimits.NONE;
+        }
+        return initial == null ? stated : stated.over(initial);
+    }
+
+    public MachineGroup withMachines(List<String> others) {
+        return new MachineGroup(name, kind, others, stated, initial);
+    }
+
+    public MachineGroup stating(GroupLimits limits) {
+        return new MachineGroup(name, kind, machines, limits, initial);
+    }
+
+    /// The group as it is stored. Omitted limits keep their stored values, and a table never changes them.
+    ///
+    /// @param stored null if the group is new
+    /// @param prunes whether omitted limits return to their defaults, unless a table has the group
+    public MachineGroup replacing(@Nullable MachineGroup stored, boolean prunes) {
+        boolean keeps = !prunes || initial != null;
+        MachineGroup merged =
+                stored != null && keeps ? new MachineGroup(name, kind, machines, stated.over(stored.limits())) : this;
+        return new MachineGroup(name, kind, machines, merged.limits().withoutDefaults());
+    }
+
+    /// Why the machines belong together.
     public enum Kind {
         GENERAL("general"),
         DOMAIN_CONTROLLERS("domain-controllers"),

@@ -46,6 +46,10 @@ public enum ChangeText implements MessageCode {
     FIELD_STORAGE_SPACES_DIRECT("Storage Spaces Direct", "Direkte Speicherplätze"),
     FIELD_DYNAMIC_QUORUM("Dynamic quorum", "Dynamisches Quorum"),
     FIELD_MACHINES("Members", "Mitglieder"),
+    FIELD_LIMITS("Limits of the group", "Grenzen der Gruppe"),
+    FIELD_MAX_UNAVAILABLE("Members unavailable at once", "Gleichzeitig nicht verfügbare Mitglieder"),
+    FIELD_MIN_AVAILABLE("Members that the service needs", "Mitglieder, die der Dienst braucht"),
+    FIELD_PROPOSED("Only proposed", "Nur vorgeschlagen"),
     ONE_BEFORE_OTHER("{0} before {1}", "{0} vor {1}"),
     RING_SHARE("up to {0}% of the rest", "bis {0} % der übrigen"),
     RING_SOAK_SETTING("soak {0}", "Wartezeit {0}"),
@@ -67,6 +71,9 @@ public enum ChangeText implements MessageCode {
     LOSES_GROUP(
             "These groups no longer keep all their machines apart: {0}",
             "Diese Gruppen halten nicht mehr alle ihre Server auseinander: {0}"),
+    LOSES_GROUP_LIMIT(
+            "These groups allow more of their members to be unavailable: {0}",
+            "Diese Gruppen erlauben, dass mehr ihrer Mitglieder ausfallen: {0}"),
     LOSES_QUORUM_SETTING(
             "These clusters lose their witness, its host, or another setting that protects their quorum: {0}",
             "Diese Cluster verlieren ihren Zeugen, dessen Server oder eine andere Einstellung, die ihr Quorum schützt: {0}"),

@@ -1,7 +1,9 @@
 package io.hotfleet.inventory.fleetfile;
 
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MachineGroup.Kind;
+import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.merge.GroupRecord;
@@ -10,11 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// An entry of `neverTogether`, or of a cluster's `availabilityGroups`.
 @NullMarked
 final class GroupEntry {
-    private static final List<String> FIELDS = List.of("name", "kind", "machines");
+    private static final List<String> FIELDS = List.of(
+            "name", "kind", "machines", GroupLimits.MAX_UNAVAILABLE, GroupLimits.MIN_AVAILABLE, GroupLimits.PROPOSED);
     private static final List<String> AVAILABILITY_GROUP_FIELDS = List.of("name", "replicas");
     private static final List<String> MEMBER_WORDS = List.of("machines", "members", "servers", "nodes", "replicas");
     private static final int AVAILABILITY_GROUPS_MAX = 1_000;
@@ -40,7 +44,19 @@ final class GroupEntry {
                 kind == null ? Kind.GENERAL : Kind.of(kind.choice(Kind.words())).orElseThrow(),
                 null,
                 members(mapping.require("machines", MACHINES_ACCEPTED)),
+                new GroupLimits(
+                        count(mapping.fields().get(GroupLimits.MAX_UNAVAILABLE)),
+                        count(mapping.fields().get(GroupLimits.MIN_AVAILABLE)),
+                        ClusterEntry.flag(mapping.fields().get(GroupLimits.PROPOSED))),
                 value.place()));
+    }
+
+    private static @Nullable MemberCount count(@Nullable Value value) {
+        if (value == null) {
+            return null;
+        }
+        return MemberCount.parse(value instanceof Value.Scalar scalar ? scalar.content() : null)
+                .orElseThrow(() -> value.notAccepted(GroupLimits.COUNT_ACCEPTED));
     }
 
     static void availabilityGroups(Value list, String cluster, InventoryFile inventory) {

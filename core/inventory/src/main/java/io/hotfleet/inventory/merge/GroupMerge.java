@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MachineGroup.Kind;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -28,6 +30,9 @@ final class GroupMerge {
     private final Map<String, Map<String, String>> writtenAs = new HashMap<>();
 
     private final Map<String, MachineGroup> groups = new LinkedHashMap<>();
+    /// By name, the last entry of a file. Its limits are checked when all files have added their members.
+    private final Map<String, GroupRecord> limited = new LinkedHashMap<>();
+
     private final MachineLookup lookup;
     private final Conflicts conflicts;
 
@@ -44,7 +49,8 @@ final class GroupMerge {
                     .flatMap(machine -> lookup.find(machine).stream())
                     .distinct()
                     .toList();
-            if (add(name, Kind.GENERAL, members).machines().size() > MachineGroup.MACHINES_MAX) {
+            MachineGroup ofTable = new MachineGroup(name, Kind.GENERAL, members, GroupLimits.NONE, GroupLimits.NONE);
+            if (add(ofTable).machines().size() > MachineGroup.MACHINES_MAX) {
                 throw new FleetInvalid("%s: the group %s has more than %d machines; give each pair or farm its own name"
                         .formatted(file.name, name, MachineGroup.MACHINES_MAX));
             }
@@ -57,7 +63,10 @@ final class GroupMerge {
             }
             if (group.cluster() == null) {
                 Set<String> members = members(group, declared);
-                requireSize(group, add(group.name(), group.kind(), members), members);
+                MachineGroup merged =
+                        add(new MachineGroup(group.name(), group.kind(), List.copyOf(members), group.limits()));
+                requireSize(group, merged, members);
+                limited.put(NameIndex.lower(group.name()), group);
             } else {
                 Cluster cluster = clusters.apply(group.cluster());
                 if (cluster != null) {
@@ -69,13 +78,34 @@ final class GroupMerge {
 
     /// Adds the machines to the group of this name.
     MachineGroup add(String name, Kind kind, Collection<String> machines) {
-        return groups.merge(
-                NameIndex.lower(name), new MachineGroup(name, kind, List.copyOf(machines)), (first, second) -> {
-                    Set<String> all = new LinkedHashSet<>(first.machines());
-                    all.addAll(second.machines());
-                    return new MachineGroup(
-                            first.name(), first.kind() == Kind.GENERAL ? kind : first.kind(), List.copyOf(all));
-                });
+        return add(new MachineGroup(name, kind, List.copyOf(machines)));
+    }
+
+    /// Of two files that state the same limit, the later one counts.
+    MachineGroup add(MachineGroup group) {
+        return groups.merge(NameIndex.lower(group.name()), group, (first, second) -> {
+            Set<String> all = new LinkedHashSet<>(first.machines());
+            all.addAll(second.machines());
+            return new MachineGroup(
+                    first.name(),
+                    first.kind() == Kind.GENERAL ? second.kind() : first.kind(),
+                    List.copyOf(all),
+                    second.stated().over(first.stated()),
+                    first.initial() == null ? second.initial() : first.initial());
+        });
+    }
+
+    /// Call it after the last file. Members that were left out of the fleet still count, as they do in the file.
+    ///
+    /// @throws FleetInvalid if a group's limits leave no member that can restart, or do not suit its kind
+    void requireLimits() {
+        limited.forEach((name, entry) -> {
+            MachineGroup group = Objects.requireNonNull(groups.get(name));
+            int members = Math.max(group.machines().size(), entry.members().size());
+            entry.limits().fault(group.kind(), members).ifPresent(fault -> {
+                throw entry.place().invalid("has a limit that cannot apply: " + fault.field() + " " + fault.reason());
+            });
+        });
     }
 
     Set<String> members(Kind kind) {

@@ -151,6 +151,7 @@ public final class Merge {
         files.forEach(file -> groupMerge.read(file, clusterMerge::cluster));
         FailureGate gate = statedPolicy().failureGate();
         controllers.group(described, groupMerge, conflicts, gate == null ? live.hasAutoGate() : gate.isAuto());
+        groupMerge.requireLimits();
         List<MachineGroup> groups = groupMerge.toList();
         ClusterRisks.ofAvailabilityGroups(clusters, groups).ifPresent(conflicts::add);
         Doubts.of(described).forEach(conflicts::add);

@@ -2,7 +2,9 @@ package io.hotfleet.inventory.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Durations;
 import java.util.ArrayList;
@@ -83,7 +85,18 @@ public final class FleetText {
                 "neverTogether",
                 groups.stream()
                         .map(group -> fields(
-                                "name", group.name(), "kind", group.kind().word(), "machines", group.machines()))
+                                "name",
+                                group.name(),
+                                "kind",
+                                group.kind().word(),
+                                "machines",
+                                group.machines(),
+                                GroupLimits.MAX_UNAVAILABLE,
+                                MemberCount.written(group.limits().maxUnavailable()),
+                                GroupLimits.MIN_AVAILABLE,
+                                MemberCount.written(group.limits().minAvailable()),
+                                GroupLimits.PROPOSED,
+                                group.limits().proposed()))
                         .toList());
     }
 

@@ -1,8 +1,10 @@
 package io.hotfleet.planner.registry;
 
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.topology.Roster;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +29,10 @@ public record AppliedValues(Map<String, Integer> checksums) {
     static final String WITNESS = "witness";
     static final String CLUSTER = "cluster";
     static final String MEMBERS = "machines";
+    static final String LIMITS = "limits";
 
     /// What an id of a conflict looks like.
-    public static final String ID_SYNTAX = "(policy|machine|ring|window|witness|machines|cluster):\\P{C}{1,255}";
+    public static final String ID_SYNTAX = "(policy|machine|ring|window|witness|machines|cluster|limits):\\P{C}{1,255}";
 
     /// Earlier releases stored one checksum for the rings with all their assigned machines.
     private static final String RINGS = POLICY + " " + PolicySetting.RINGS.key();
@@ -70,7 +73,15 @@ public record AppliedValues(Map<String, Integer> checksums) {
             cluster.nodes().forEach(node -> put.accept(CLUSTER + " " + node, name));
             put.accept(WITNESS + " " + name, cluster.witness() + cluster.witnessHost());
         });
-        roster.groups.forEach((name, group) -> put.accept(MEMBERS + " " + name, new TreeSet<>(group.machines())));
+        roster.groups.forEach((name, group) -> {
+            put.accept(MEMBERS + " " + name, new TreeSet<>(group.machines()));
+            GroupLimits limits = group.limits().withoutDefaults();
+            put.accept(
+                    LIMITS + " " + name,
+                    limits.isDefault()
+                            ? null
+                            : Arrays.asList(limits.maxUnavailable(), limits.minAvailable(), limits.proposed()));
+        });
         return new AppliedValues(all);
     }
 

@@ -4,6 +4,7 @@ import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.Change.Action;
 import io.hotfleet.domain.apply.Change.Subject;
 import io.hotfleet.domain.apply.Changes;
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.ClusteredRole;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
@@ -375,13 +376,18 @@ final class DeclaredMembers {
             if (before != null) {
                 Set<String> machines = new LinkedHashSet<>(group.machines());
                 before.machines().stream().filter(stays).forEach(machines::add);
-                compareGroup(before, new MachineGroup(group.name(), group.kind(), List.copyOf(machines)));
+                MachineGroup after = group.withMachines(List.copyOf(machines)).replacing(before, declared.prunes());
+                compareGroup(
+                        before,
+                        declared.keeps(AppliedValues.LIMITS, group.name()) ? after.stating(before.limits()) : after);
             } else if (!(declared.isPartial() && isReplaced(group))) {
-                membership.change(group);
+                membership.change(group.replacing(null, false));
                 changes.add(Subject.GROUP, Action.ADD, group.name());
             }
         }
-        left.keySet().removeIf(name -> declared.keeps(AppliedValues.MEMBERS, name));
+        left.keySet()
+                .removeIf(name ->
+                        declared.keeps(AppliedValues.MEMBERS, name) || declared.keeps(AppliedValues.LIMITS, name));
         for (String name : declared.isPartial() ? Set.<String>of() : left.keySet()) {
             changes.add(Subject.GROUP, ifOmitted, name);
             if (declared.prunes()) {
@@ -395,6 +401,14 @@ final class DeclaredMembers {
                 Subject.GROUP, Action.CHANGE, after.name(), field, value.apply(before), value.apply(after));
         boolean changed = differs.test("kind", group -> group.kind().word());
         changed |= differs.test("machines", group -> String.join(",", new TreeSet<>(group.machines())));
+        changed |= differs.test(
+                GroupLimits.MAX_UNAVAILABLE,
+                group -> Objects.toString(group.limits().maxUnavailable(), "1"));
+        changed |= differs.test(
+                GroupLimits.MIN_AVAILABLE,
+                group -> Objects.toString(group.limits().minAvailable(), "0"));
+        changed |= differs.test(
+                GroupLimits.PROPOSED, group -> String.valueOf(group.limits().isProposed()));
         if (changed) {
             membership.change(after);
         }

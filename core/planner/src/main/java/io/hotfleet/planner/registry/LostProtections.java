@@ -84,6 +84,19 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                         })
                         .map(MachineGroup::name)
                         .toList());
+        add.accept(
+                ChangeText.LOSES_GROUP_LIMIT,
+                next.groups.values().stream()
+                        .filter(group -> {
+                            MachineGroup earlier = roster.groups.get(group.name());
+                            return earlier != null
+                                    && group.limits()
+                                            .areLooserThan(
+                                                    earlier.limits(),
+                                                    group.machines().size());
+                        })
+                        .map(MachineGroup::name)
+                        .toList());
         List<String> unplaced = dismissedGuests();
         if (!unplaced.isEmpty()) {
             lost.add(HostText.LOSES_GUESTS.of(ChangeWords.names(unplaced)));

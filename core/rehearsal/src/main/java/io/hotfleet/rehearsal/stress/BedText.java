@@ -72,7 +72,8 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
         text.groups(bed.groups().stream()
                 .filter(group ->
                         bed.kind() != TestBed.Kind.CONTROLLERS || !group.name().equals(bed.name()))
-                .map(group -> new MachineGroup(naming.apply(group.name()), group.kind(), names(group.machines())))
+                .map(group -> new MachineGroup(
+                        naming.apply(group.name()), group.kind(), names(group.machines()), group.limits()))
                 .toList());
         text.section(
                 "failsTogether",

@@ -241,7 +241,10 @@ final class TestBeds {
             if (whole.contains(group.name())) {
                 boolean hasControllers = is(group, Service.Kind.CONTROLLER_GROUP);
                 groups.add(new MachineGroup(
-                        group.name(), hasControllers ? MachineGroup.Kind.DOMAIN_CONTROLLERS : group.kind(), kept));
+                        group.name(),
+                        hasControllers ? MachineGroup.Kind.DOMAIN_CONTROLLERS : group.kind(),
+                        kept,
+                        group.limits()));
             } else if (spansUnits) {
                 groups.add(new MachineGroup(group.name(), MachineGroup.Kind.GENERAL, kept));
             }

@@ -1,14 +1,18 @@
 package io.hotfleet.patch.fleet.body;
 
+import io.hotfleet.domain.cluster.GroupLimits;
+import io.hotfleet.domain.cluster.LimitsBody;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MachineGroup.Kind;
 import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonBody;
+import io.hotfleet.rest.ProblemException;
 import io.hotfleet.windows.HostName;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -17,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// A group as a request states it. Until it has passed its check, every component may be null.
 @JsonBody
 @NullMarked
-@Schema(description = "Machines of which no two may be unavailable at the same time.")
+@Schema(description = "Machines that back each other up. An omitted limit keeps its stored value.")
 public record GroupBody(
         @Schema(required = true, pattern = HostName.SPELLING)
         String group,
 
         @Schema(
                 enumeration = {"general", "domain-controllers", "availability-group"},
-                description = "The rule is the same for every kind. The default is general.")
+                description = "The default is general, which alone can have limits.")
         @Nullable
         String kind,
 
@@ -33,7 +37,30 @@ public record GroupBody(
                 minItems = MachineGroup.MACHINES_MIN,
                 maxItems = MachineGroup.MACHINES_MAX,
                 uniqueItems = true)
-        List<String> machines)
+        List<String> machines,
+
+        @Schema(
+                oneOf = {Integer.class, String.class},
+                description =
+                        "How many members may be unavailable at once: a number, or a share such as 25%. The default is 1.")
+        @Nullable
+        Object maxUnavailable,
+
+        @Schema(
+                oneOf = {Integer.class, String.class},
+                description =
+                        "How many members the service needs: a number, or a share such as 50%. 0 removes the minimum.")
+        @Nullable
+        Object minAvailable,
+
+        @Schema(description = "True if the group is a guess that nobody has confirmed.") @Nullable
+        Boolean proposed,
+
+        @Schema(
+                description =
+                        "For a group that comes from a table: the limits that it gets if it is new. Pruning then keeps its stored limits.")
+        @Nullable
+        LimitsBody initial)
         implements BodyRules, AuditedItem {
 
     @Override
@@ -60,11 +87,48 @@ public record GroupBody(
         if (names.stream().distinct().count() < names.size()) {
             faults.add("/machines", "lists a machine twice");
         }
+        checkLimits(faults, "/", stated(), kindOrDefault());
+        if (initial != null) {
+            // A table's limits are ignored if a fleet file gives its group another kind.
+            checkLimits(faults, "/initial/", initial, Kind.GENERAL);
+        }
+    }
+
+    private void checkLimits(Faults faults, String prefix, LimitsBody body, Kind checked) {
+        GroupLimits limits = body.limits();
+        if (body.maxUnavailable() != null && limits.maxUnavailable() == null) {
+            faults.add(prefix + GroupLimits.MAX_UNAVAILABLE, "must be " + GroupLimits.COUNT_ACCEPTED);
+        }
+        if (body.minAvailable() != null && limits.minAvailable() == null) {
+            faults.add(prefix + GroupLimits.MIN_AVAILABLE, "must be " + GroupLimits.COUNT_ACCEPTED);
+        }
+        limits.fault(checked, machines.size()).ifPresent(fault -> faults.add(prefix + fault.field(), fault.reason()));
+    }
+
+    private LimitsBody stated() {
+        return new LimitsBody(maxUnavailable, minAvailable, proposed);
+    }
+
+    private Kind kindOrDefault() {
+        return kind == null ? Kind.GENERAL : Kind.of(kind).orElse(Kind.GENERAL);
     }
 
     public MachineGroup spec() {
         return new MachineGroup(
-                group, kind == null ? Kind.GENERAL : Kind.of(kind).orElseThrow(), machines);
+                group, kindOrDefault(), machines, stated().limits(), initial == null ? null : initial.limits());
+    }
+
+    /// The group as it is stored afterwards.
+    ///
+    /// @param stored by name, ignoring case
+    /// @throws ProblemException if a minimum that the request omits is too high for the members that it lists
+    public MachineGroup replacing(Map<String, MachineGroup> stored) {
+        MachineGroup merged = spec().replacing(stored.get(group), false);
+        merged.limits().fault(merged.kind(), machines.size()).ifPresent(fault -> {
+            throw ProblemException.invalid(
+                    "", "the stored %s of the group %s %s".formatted(fault.field(), group, fault.reason()));
+        });
+        return merged;
     }
 
     @Override

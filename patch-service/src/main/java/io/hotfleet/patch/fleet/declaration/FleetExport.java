@@ -110,9 +110,7 @@ final class FleetExport {
         text.policy(definition.policy());
         text.assumptions(definition.assumptions());
         text.groups(roster.groups.values().stream()
-                .map(group -> new MachineGroup(
-                        group.name(),
-                        group.kind(),
+                .map(group -> group.withMachines(
                         group.machines().stream().filter(listed::contains).toList()))
                 .filter(group -> group.machines().size() >= MachineGroup.MACHINES_MIN)
                 .toList());

@@ -134,7 +134,8 @@ record ProposedChange(
             case SET_GROUP ->
                 chore(chores -> chores.change(
                         List.of(),
-                        members -> members.change(needed(group, "/group").spec())));
+                        members -> members.change(needed(group, "/group")
+                                .replacing(chores.in().members().roster().groups))));
             case REMOVE_GROUP -> chore(chores -> chores.removeGroup(needed(name, "/name")));
             case REMOVE_MACHINES ->
                 new FleetChange.Edit(copy -> new MachineRemoval(copy).removeAll(needed(machines, "/machines")));

@@ -2,6 +2,7 @@ package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.api.GroupView;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.MemberTables;
@@ -20,12 +21,11 @@ import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /// Stores and lists the groups of machines that must not be unavailable together.
@@ -49,13 +49,13 @@ public class GroupService {
                 () -> database.inTransaction(transaction -> {
                     FleetRow fleet = fleets.lock(transaction, id);
                     GroupTables tables = new GroupTables(transaction, fleet.number());
-                    Map<String, MachineGroup> stored = new HashMap<>();
-                    tables.all().forEach(group -> stored.put(group.name().toLowerCase(Locale.ROOT), group));
+                    Map<String, MachineGroup> stored = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+                    tables.all().forEach(group -> stored.put(group.name(), group));
                     int before = stored.size();
                     List<MachineGroup> changed = new ArrayList<>();
                     for (GroupBody body : bodies) {
-                        MachineGroup group = body.spec();
-                        if (!group.equals(stored.put(group.name().toLowerCase(Locale.ROOT), group))) {
+                        MachineGroup group = body.replacing(stored);
+                        if (!group.equals(stored.put(group.name(), group))) {
                             changed.add(group);
                         }
                     }
@@ -118,7 +118,10 @@ public class GroupService {
                                     .map(machine -> topology.machine(machine).name())
                                     .filter(neverSeen::contains)
                                     .sorted()
-                                    .toList()))
+                                    .toList(),
+                            MemberCount.written(group.spec().limits().maxUnavailable()),
+                            MemberCount.written(group.spec().limits().minAvailable()),
+                            group.spec().limits().proposed()))
                     .toList();
             return Page.of(views, page.limit(), GroupView::group);
         });
