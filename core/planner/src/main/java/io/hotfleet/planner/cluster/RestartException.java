@@ -78,7 +78,9 @@ public enum RestartException {
     ///
     /// @param hasOtherHost false if no member could be moved away, so that holding the host would help nobody
     static boolean mayStop(Service service, Policy policy, boolean hasOtherHost) {
-        return !hasOtherHost || service.kind() == Service.Kind.GENERAL_GROUP || policy.allowsOutageOf(service.name());
+        boolean onlyTakesTurns = service.kind() == Service.Kind.GENERAL_GROUP
+                && !service.limits().hasMinimum();
+        return !hasOtherHost || onlyTakesTurns || policy.allowsOutageOf(service.name());
     }
 
     private boolean applies(Absence absence, Relation relation, Circumstances known) {

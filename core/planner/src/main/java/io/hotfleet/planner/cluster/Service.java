@@ -1,5 +1,6 @@
 package io.hotfleet.planner.cluster;
 
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Machines that back each other up. A cluster serves by its votes and its pool, and any other service while one of
-/// its members is up.
+/// Machines that back each other up. A cluster serves by its votes and its pool, and any other service while as many
+/// members are up as it needs, which is one unless its group has a minimum.
 ///
 /// @param members the registered ones
 /// @param votes null unless it is a declared or claimed cluster
@@ -17,9 +18,14 @@ public record Service(
         String name,
         Kind kind,
         List<Place> members,
-        @Nullable Votes votes) {
+        @Nullable Votes votes,
+        GroupLimits limits) {
     /// The name of the controllers that are known by their role.
     public static final String CONTROLLERS = "domain-controllers";
+
+    public Service(String name, Kind kind, List<Place> members, @Nullable Votes votes) {
+        this(name, kind, members, votes, GroupLimits.NONE);
+    }
 
     public enum Kind {
         CLUSTER,
@@ -29,7 +35,7 @@ public record Service(
         /// A group that is meant for domain controllers, or has no other members.
         CONTROLLER_GROUP,
         CONTROLLERS_BY_ROLE,
-        /// It may mean no more than "not at once".
+        /// Without a minimum, it may mean no more than "not at once".
         GENERAL_GROUP
     }
 
@@ -61,12 +67,20 @@ public record Service(
         return votes == null ? List.of() : votes.claimants();
     }
 
+    /// How many members a service without votes needs.
+    public int needed() {
+        return limits.needed(members.size());
+    }
+
     /// Whether it still serves after some machines have gone down in the same moment.
     ///
     /// @param orderly those of them that hand their votes over first
     boolean survives(Set<Integer> down, Set<Integer> orderly, boolean losesWitness) {
         if (votes == null) {
-            return members.stream().anyMatch(member -> !down.contains(member.machine()));
+            return members.stream()
+                            .filter(member -> !down.contains(member.machine()))
+                            .count()
+                    >= needed();
         }
         long gone = 0;
         long handedOver = 0;

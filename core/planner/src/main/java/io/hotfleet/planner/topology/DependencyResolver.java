@@ -200,7 +200,7 @@ final class DependencyResolver {
                         controllers.containsAll(members) ? Service.Kind.CONTROLLER_GROUP : Service.Kind.GENERAL_GROUP;
                 };
         if (members.size() > 1) {
-            services.add(new Service(group.name(), kind, members, null));
+            services.add(new Service(group.name(), kind, members, null, group.limits()));
         }
     }
 
