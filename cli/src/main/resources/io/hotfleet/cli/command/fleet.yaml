@@ -69,6 +69,7 @@ policy:
   failureGate: auto                 # a bad update stops the rollout, a server's own trouble does not; or {number: 0}, {share: 1%}
   healthFindings: hold              # also hold it if updated machines behave worse than the others; or warn
   clusterSoak: 30m                  # between two nodes of a cluster
+  whenLate: continue                # a late server in production does not cost a later ring its month; or wait
   ifRestartNeeded: fall-back        # a machine that cannot take the hotpatch gets the cumulative update; or hold
   otherUpdates: with-restart        # .NET security updates come with the next update that restarts; or install, or report
   knownIssues: warn                 # or hold, to skip a release on the machines that its known issue affects

@@ -52,6 +52,9 @@ public final class AssumptionsUsed {
         if (used.hotpatchWindow() != null) {
             spelt.put("hotpatchWindow", PolicySetting.word(used.hotpatchWindow()));
         }
+        if (used.whenLate() != null) {
+            spelt.put("whenLate", PolicySetting.word(used.whenLate()));
+        }
         spelt.put("rings", used.rings().stream().map(AssumptionsUsed::ring).toList());
         if (!used.orders().isEmpty()) {
             spelt.put(

@@ -36,13 +36,13 @@ final class RolloutTables implements RolloutStore {
               kb, opened, soak_from, reopened, wait_code, wait_reason, wait_until, findings, batches, batch_soak_from,
             message, wait_message, expedited_soak, restarts_until, clearance, harm, ring_wait,
             freezes_before, spared_from,
-            grants, hotpatch_batches, hotpatch_soak_from""";
+            grants, hotpatch_batches, hotpatch_soak_from, passed_rings""";
     private static final String ALL = "select " + COLUMNS + " from rollout where fleet = $1 order by rollout";
     private static final String PAGE = "select " + COLUMNS + """
             \sfrom rollout where fleet = $1 and ($2::text is null or rollout > $2) and ($3::text is null or state = $3)
               and ($4::text is null or product = $4) and ($5::text is null or month = $5) order by rollout limit $6""";
     private static final String WRITE = "insert into rollout (fleet, " + COLUMNS + """
-            ) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27, $28, $29, $30, $31, $32, $33)
+            ) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27, $28, $29, $30, $31, $32, $33, $34)
             on conflict (fleet, rollout) do update set state = excluded.state, reason = excluded.reason,
                 message = excluded.message, wait_message = excluded.wait_message,
               changed = excluded.changed, version = excluded.version, accepted = excluded.accepted,
@@ -52,7 +52,8 @@ final class RolloutTables implements RolloutStore {
                 expedited_soak = excluded.expedited_soak, restarts_until = excluded.restarts_until,
                 clearance = excluded.clearance, harm = excluded.harm, ring_wait = excluded.ring_wait,
                 freezes_before = excluded.freezes_before, spared_from = excluded.spared_from, grants = excluded.grants,
-                hotpatch_batches = excluded.hotpatch_batches, hotpatch_soak_from = excluded.hotpatch_soak_from""";
+                hotpatch_batches = excluded.hotpatch_batches, hotpatch_soak_from = excluded.hotpatch_soak_from,
+                passed_rings = excluded.passed_rings""";
     private static final String KEEP = """
             update rollout set rings = $3, health = $4, suspects = $5
             where fleet = $1 and rollout = $2 and (rings, health, suspects) is distinct from ($3, $4, $5)""";
@@ -144,7 +145,8 @@ final class RolloutTables implements RolloutStore {
                 rings.hotpatches().open(),
                 rings.hotpatches().soakFrom() == Minutes.NEVER
                         ? null
-                        : (Integer) (int) rings.hotpatches().soakFrom());
+                        : (Integer) (int) rings.hotpatches().soakFrom(),
+                PassedRingsColumn.write(rings.passed()));
     }
 
     @Override
@@ -208,6 +210,7 @@ final class RolloutTables implements RolloutStore {
                         .toArray(),
                 RingState.stored(row.getArrayOfIntegers(11), row.getInteger(12))
                         .with(ExpediteColumns.read(row))
+                        .withPassed(PassedRingsColumn.read(row.getArrayOfLongs("passed_rings")))
                         .withHotpatchBatches(
                                 row.getInteger("hotpatch_batches"),
                                 Objects.requireNonNullElse(row.getLong("hotpatch_soak_from"), Minutes.NEVER))

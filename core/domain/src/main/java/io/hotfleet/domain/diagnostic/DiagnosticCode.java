@@ -404,6 +404,9 @@ public enum DiagnosticCode {
     PLAN_RING_OVERTAKEN(
             WARNING,
             "The next Patch Tuesday, {date}, overtakes ring {ring}, so its update may be superseded before it is installed. Shorten the soak times or move the windows: {machines}"),
+    PLAN_WAITS_FOR_LATE_RING(
+            WARNING,
+            "These machines lose their last window of the month to a few late servers of an earlier production ring. With `whenLate: continue` in the policy, they stop waiting once more than half of that ring has soaked the update: {machines}"),
     RINGS_LOSE_RELEASES(WARNING, "{cause}. Updates are lost on {machines}. {layout}."),
     PLAN_IN_THE_PAST(
             WARNING,

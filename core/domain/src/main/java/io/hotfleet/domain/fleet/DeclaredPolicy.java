@@ -67,7 +67,9 @@ public record DeclaredPolicy(
         List<Placement> placements,
 
         @Schema(maxItems = Policy.ALLOWED_OUTAGES_MAX) @Nullable
-        List<String> allowOutages) {
+        List<String> allowOutages,
+
+        Policy.@Nullable WhenLate whenLate) {
 
     public static final DeclaredPolicy NONE = of(setting -> null);
 
@@ -111,7 +113,8 @@ public record DeclaredPolicy(
                 PolicySetting.HOTPATCH_SCHEDULE.from(values),
                 PolicySetting.EXTRA_WINDOWS.from(values),
                 PolicySetting.PLACEMENTS.from(values),
-                PolicySetting.ALLOW_OUTAGES.from(values));
+                PolicySetting.ALLOW_OUTAGES.from(values),
+                PolicySetting.WHEN_LATE.from(values));
     }
 
     public boolean states(PolicySetting<?> setting) {

@@ -55,6 +55,7 @@ import org.jspecify.annotations.NullUnmarked;
 ///     beside their own window
 /// @param placements the declared hosts, racks and sites; null for none
 /// @param allowOutages the services that may stop for a host's restart that cannot avoid it; null for none
+/// @param whenLate null for WAIT
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @NullUnmarked
 public record Policy(
@@ -88,7 +89,8 @@ public record Policy(
         String hotpatchSchedule,
         Map<String, String> extraWindows,
         @Schema(maxItems = PlacementLists.ENTRIES_MAX) List<Placement> placements,
-        @Schema(maxItems = ALLOWED_OUTAGES_MAX) List<String> allowOutages) {
+        @Schema(maxItems = ALLOWED_OUTAGES_MAX) List<String> allowOutages,
+        WhenLate whenLate) {
 
     public static final int SLOTS_MAX = 10_000;
     public static final int RINGS_MAX = 100;
@@ -180,6 +182,14 @@ public record Policy(
         KEEP,
         @JsonProperty("ignore")
         IGNORE
+    }
+
+    /// Whether a production ring waits for the late machines of an earlier one, even if that costs it the month.
+    public enum WhenLate {
+        @JsonProperty("wait")
+        WAIT,
+        @JsonProperty("continue")
+        CONTINUE
     }
 
     public enum IfRestartNeeded {
@@ -373,6 +383,7 @@ public record Policy(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -408,7 +419,8 @@ public record Policy(
                 PolicySetting.HOTPATCH_SCHEDULE.from(values),
                 PolicySetting.EXTRA_WINDOWS.from(values),
                 PolicySetting.PLACEMENTS.from(values),
-                PolicySetting.ALLOW_OUTAGES.from(values));
+                PolicySetting.ALLOW_OUTAGES.from(values),
+                PolicySetting.WHEN_LATE.from(values));
     }
 
     /// @param value null for the default
@@ -459,6 +471,11 @@ public record Policy(
             ring++;
         }
         return Math.min(ring, last);
+    }
+
+    /// Whether later rings may open while this one still has late machines.
+    public boolean mayPassLate(int ring) {
+        return whenLate == WhenLate.CONTINUE && ring >= productionRing() && ring < rings.size() - 1;
     }
 
     public boolean isPilotRing(int ring) {

@@ -324,6 +324,15 @@ public final class PolicySetting<T> {
             .shownIn(FormPart.SPECIAL_CASES)
             .weakenedBy(Weakening.addingEntries());
 
+    public static final PolicySetting<Policy.WhenLate> WHEN_LATE = new PolicySetting<>(
+                    "whenLate", new Choice<>(Policy.WhenLate.values()), Policy::whenLate, DeclaredPolicy::whenLate)
+            .labelled("If a production ring is late", "Wenn sich ein Produktionsring verspätet")
+            .described(
+                    "Whether the next ring waits for the late machines of a production ring, or continues in its last window of the month once more than half of that ring has soaked the update.")
+            .byDefault(Policy.WhenLate.WAIT)
+            .shownIn(FormPart.SPECIAL_CASES)
+            .weakenedBy(Weakening.choosing(Policy.WhenLate.CONTINUE));
+
     public static final List<PolicySetting<?>> ALL = List.copyOf(DEFINED);
 
     public enum Scope {

@@ -22,6 +22,8 @@ public enum ChangeText implements MessageCode {
     VALUE_UNDO("stop and uninstall", "stoppen und deinstallieren"),
     VALUE_KEEP("wait for the window", "auf das Wartungsfenster warten"),
     VALUE_IGNORE("at any time", "jederzeit"),
+    VALUE_WAIT("later rings wait", "spätere Ringe warten"),
+    VALUE_CONTINUE("later rings keep their last window", "spätere Ringe behalten ihr letztes Wartungsfenster"),
     VALUE_EXTERNAL("another tool", "ein anderes Werkzeug"),
     VALUE_DECLARED("only declared ones", "nur deklarierte"),
     VALUE_OUT_OF_BAND_NONE("none", "keine"),

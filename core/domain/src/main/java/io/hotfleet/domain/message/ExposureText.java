@@ -86,8 +86,8 @@ public enum ExposureText implements MessageCode {
             "VBS does not run on {0}, and no cumulative update has the fix yet; restore VBS there",
             "VBS läuft auf {0} nicht, und noch kein kumulatives Update enthält die Korrektur; stellen Sie VBS dort wieder her"),
     HELD_TRIAL_AWAITED(
-            "{0} waits until {1}, which a hold has delayed, has tried the update for the role {2}",
-            "{0} wartet, bis der durch eine Sperre verzögerte Computer {1} das Update für die Rolle {2} erprobt hat"),
+            "{0} waits until {1}, which has been delayed, has tried the update for the role {2}",
+            "{0} wartet, bis der verzögerte Computer {1} das Update für die Rolle {2} erprobt hat"),
     WHY_UPDATE_UNKNOWN(
             "its installed update is unknown, or not in the catalogue",
             "sein installiertes Update ist unbekannt oder fehlt im Katalog"),

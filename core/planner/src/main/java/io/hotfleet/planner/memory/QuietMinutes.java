@@ -195,11 +195,14 @@ final class QuietMinutes {
         return false;
     }
 
-    /// While a machine of its last open ring is installing its update, a rollout can neither move on nor be held.
+    /// While a machine of its last open ring is installing its update, a rollout can neither move on nor be held,
+    /// unless it may pass late machines or has done so.
     private boolean isUnderWay(Rollout rollout) {
         Topology topology = counted.in().topology();
         Offer offer = rollout.offer(counted.in().plan()).orElseThrow();
         return rollout.state() instanceof RolloutState.Running
+                && !counted.in().policy().mayPassLate(rollout.rings().open() - 1)
+                && rollout.rings().passed().isEmpty()
                 && state.withdrawals()
                         .hasAny(command -> offer.has(command.kb())
                                 && topology.product(command.machine()).equals(offer.product())

@@ -10,6 +10,7 @@ import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.Expedite;
+import io.hotfleet.planner.ring.PassedRing;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.HarmLimits;
 import io.hotfleet.planner.rollout.RingState;
@@ -55,6 +56,7 @@ public final class RolloutCount {
     private final SortedMap<Integer, Ring> rings = new TreeMap<>();
     private final Map<Integer, Long> lastInstalled = new HashMap<>();
     private final Map<String, Long> firstInstalledByRole = new HashMap<>();
+    private final InstallTimes installTimes = new InstallTimes();
     private final BitSet onHold = new BitSet();
 
     /// By unit, the counting failures that have not been retried.
@@ -74,7 +76,7 @@ public final class RolloutCount {
     private int firstUnit;
 
     /// The units that may have work: those of the open rings and batches, or all of them in an undo.
-    private record Scope(int rings, int batches, boolean undoes) {}
+    private record Scope(int rings, int batches, List<PassedRing> passed, boolean undoes) {}
 
     /// The [#rank] of each unit. It is rebuilt when a ring or a batch opens.
     private record Ranking(Scope scope, Rollout rollout, DueIndex ranks) {}
@@ -133,6 +135,7 @@ public final class RolloutCount {
                             && now.pending() > 0);
         }
         noteAttempts(unit, now);
+        installTimes.put(unit, now);
         noteHolds(unit, now);
         noteScoped(unit);
         noteSuspects(
@@ -242,11 +245,17 @@ public final class RolloutCount {
         return lastInstalled.getOrDefault(ring, 0L);
     }
 
+    /// Since when more than half of a ring that [Policy#mayPassLate] has the update; or NEVER.
+    public long majorityInstalled(int ring) {
+        return installTimes.ofMajority(progress().ring(ring));
+    }
+
     void remove(int unit, int batch) {
         Ring before = tallies[unit];
         if (before != null) {
             rings.computeIfPresent(before.ring(), (unused, sum) -> sum.plus(before, -1));
             batches.remove(unit, batch, before);
+            installTimes.remove(unit, before.ring());
             tallies[unit] = null;
             noteSuspects(unit, List.of());
         }
@@ -271,7 +280,12 @@ public final class RolloutCount {
 
     /// Why failures that await their retry keep the next batch or ring closed; empty if they do not.
     public Optional<Message> awaitedRetries(Policy policy, Rollout rollout) {
-        Ring ring = progress().ring(rollout.rings().open() - 1);
+        return awaitedRetries(policy, rollout, rollout.rings().open() - 1);
+    }
+
+    /// The same for the batches of an earlier ring.
+    public Optional<Message> awaitedRetries(Policy policy, Rollout rollout, int number) {
+        Ring ring = progress().ring(number);
         return policy.hasAutoGate() && !firstFailures.isEmpty() && ring.mostlyFails(rollout.accepted())
                 ? Optional.of(RolloutReason.RETRIES_AWAITED.of(
                         ring.failed(), ring.failed() + ring.done(), policy.ringName(ring.ring())))
@@ -361,7 +375,10 @@ public final class RolloutCount {
                     : new Waiting(WaitCode.SOAK, RolloutReason.RING_SOAK_ENDED.of(ring), null);
             return new Verdict(soak, stop, null);
         }
-        RingState state = rollout.rings();
+        RingState state = rollout.rings().ofPassed().stream()
+                .filter(late -> late.batchSoakEnds(policy) < Minutes.NEVER)
+                .findFirst()
+                .orElse(rollout.rings());
         if (state.batchSoakEnds(policy) < Minutes.NEVER) {
             Optional<String> untried = reader.firstSoakAwaited(rollout);
             if (untried.isPresent()) {
@@ -375,6 +392,9 @@ public final class RolloutCount {
             return new Verdict(Waiting.until(WaitCode.SOAK, reason, state.batchSoakEnds(policy)), stop, null);
         }
         Ring open = progress.first(state.open()).plus(batches.closed(state), -1);
+        for (RingState late : state.ofPassed()) {
+            open = open.plus(batches.closed(late), -1);
+        }
         Waiting waiting = waiting(reader, rollout);
         if (waiting.equals(Waiting.NEXT_ROUND) && new HealthGate(reader.in()).isOverdue()) {
             waiting = new Waiting(HealthGate.OVERDUE.code(), HealthGate.OVERDUE.message(), null);
@@ -400,6 +420,7 @@ public final class RolloutCount {
         Scope scope = new Scope(
                 rollout.rings().open(),
                 rollout.rings().batches(),
+                rollout.rings().passed(),
                 rollout.state().undoes());
         if (ranking == null || !ranking.scope.equals(scope)) {
             firstWait = null;

@@ -192,6 +192,17 @@ public record UnitProgress(
         return isOut && (reader.in().policy().isPilotRing(unit().ring()) || blame.isAhead());
     }
 
+    /// Whether a hold that does not let rings continue delays a machine that lacks the update. The holds on a host's
+    /// guests delay its restart.
+    public boolean isUnderClosingHold() {
+        return members().stream()
+                .filter(member -> stage(member) == Stage.PENDING)
+                .flatMap(member -> Stream.concat(
+                        facts.restraints().holdsOn(unit(), member, reader.in().policy()).stream(),
+                        needsRestart(member) ? reader.holdsOnGuests(facts, member) : Stream.empty()))
+                .anyMatch(hold -> !hold.letRingsContinue());
+    }
+
     /// Whether the machine's next step towards the rollout's update is a restart.
     public boolean needsRestart(Member member) {
         return offer != null

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 ///     its trouble may show only while it goes ahead
 /// @param review the next minute in which time alone changes it; or NEVER
 /// @param unproven whether skips have finished the rollout while it was suspected, or before it had passed the pilots
-/// @param heldTrials by role, the machine that later rings have passed on hold although nobody had tried that role
+/// @param heldTrials by role, the machine that later rings have passed although nobody had tried that role
 /// @param triedRoles the roles that no longer wait for such a machine, with the installation that has soaked instead.
 ///     They stay tried if that other machine loses the update or is retired
 @NullMarked

@@ -13,6 +13,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param queue how many machines of its group share its batch and window, and therefore restart in turn
 /// @param group the size of that group; 0 without one
 /// @param after the entries of the order for which it waits, and `before` those that wait for it
+/// @param machines of all its units
 @NullMarked
 record Cohort(
         int ring,
@@ -37,7 +39,8 @@ record Cohort(
         int queue,
         int group,
         Set<Integer> after,
-        Set<Integer> before) {
+        Set<Integer> before,
+        int machines) {
 
     /// The numbers of each cohort's units. No cohort comes before one for which the order makes it wait.
     static Map<Cohort, List<Integer>> of(Topology topology) {
@@ -67,7 +70,8 @@ record Cohort(
                     own.queue,
                     own.group,
                     own.after,
-                    own.before);
+                    own.before,
+                    nodes);
             found.computeIfAbsent(cohort, absent -> new ArrayList<>()).add(unit.number());
         });
         Map<Cohort, List<Integer>> sorted = new LinkedHashMap<>();
@@ -79,19 +83,29 @@ record Cohort(
                     .toList();
             // A cycle leaves none free, and is reported elsewhere.
             for (Cohort cohort : free.isEmpty() ? List.copyOf(found.keySet()) : free) {
-                sorted.put(cohort, found.remove(cohort));
+                List<Integer> units = Objects.requireNonNull(found.remove(cohort));
+                sorted.put(cohort.ofUnits(units.size()), units);
             }
         }
         return sorted;
     }
 
     Cohort in(@Nullable MaintenanceWindow other) {
-        return new Cohort(ring, batch, products, other, nodes, roles, queue, group, after, before);
+        return new Cohort(ring, batch, products, other, nodes, roles, queue, group, after, before, machines);
     }
 
     /// In a batch that may contain its whole group.
     Cohort inBatch(int other) {
-        return new Cohort(ring, other, products, window, nodes, roles, group, group, after, before);
+        return new Cohort(ring, other, products, window, nodes, roles, group, group, after, before, machines);
+    }
+
+    /// One machine in its ring and window that waits for no other.
+    Cohort firstMachine() {
+        return new Cohort(ring, 0, products, window, 1, roles, 0, 0, Set.of(), Set.of(), 1);
+    }
+
+    private Cohort ofUnits(int units) {
+        return new Cohort(ring, batch, products, window, nodes, roles, queue, group, after, before, units * nodes);
     }
 
     private static final class Relations {

@@ -1,14 +1,20 @@
 package io.hotfleet.planner.ring;
 
 import io.hotfleet.domain.fleet.FreezeCalendar;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
+import java.time.YearMonth;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,6 +24,11 @@ import org.jspecify.annotations.NullMarked;
 public final class LastChances {
     /// For agents that poll late, and for work that takes longer than assumed.
     private static final int MARGIN_MINUTES = 120;
+
+    /// Every round asks for the same last windows, so they are kept for as long as the topology.
+    private static final Map<Topology, Shared> SHARED = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private record Shared(FleetDefinition fleet, List<Cohort> cohorts, Map<List<?>, Long> lastWindows) {}
 
     private final FleetDefinition fleet;
     private final Topology topology;
@@ -34,13 +45,71 @@ public final class LastChances {
     public long ofRing(Offer month, int ring, long opened) {
         return known.computeIfAbsent(
                 List.of(month.rollout(), ring, opened),
-                absent -> latest(
-                        month,
-                        opened,
-                        Cohort.of(topology).keySet().stream()
-                                .filter(cohort -> cohort.ring() >= ring
-                                        && cohort.products().contains(month.product()))
-                                .toList()));
+                absent -> latest(month, interval(month.month()), opened, cohorts(month, ring)) - MARGIN_MINUTES);
+    }
+
+    /// When the last window opens in which the product's machines of a ring can begin, without a loss for them or later
+    /// rings. It is not before `earliest`, and NEVER if by then waiting longer costs nothing more.
+    public long lastWindow(Offer offer, int ring, long earliest) {
+        return shared().lastWindows()
+                .computeIfAbsent(
+                        List.of(offer.rollout(), ring, earliest),
+                        absent -> Math.max(earliest, findLastWindow(offer, ring, earliest)));
+    }
+
+    private long findLastWindow(Offer offer, int ring, long earliest) {
+        List<Cohort> cohorts = cohorts(offer, ring);
+        int first = cohorts.stream().mapToInt(Cohort::ring).min().orElse(ring);
+        // The rings without such machines only soak.
+        long soaks = fleet.policy().rings().subList(ring, first).stream()
+                .mapToLong(Policy.Ring::soakMinutes)
+                .sum();
+        // An out-of-band release can appear before the Patch Tuesday of its month.
+        MonthWalk.Interval own = interval(offer.month());
+        MonthWalk.Interval interval = offer.appears() < own.release() && offer instanceof Offer.OutOfBand
+                ? interval(offer.month().minusMonths(1))
+                : own;
+        // A cohort that cannot finish in any case still has a window to lose for its first machines.
+        List<Cohort> firstMachines =
+                cohorts.stream().map(Cohort::firstMachine).distinct().toList();
+        long begins = Minutes.NEVER;
+        for (List<Cohort> some : List.of(cohorts, firstMachines)) {
+            if (!lost(offer, interval, earliest + soaks, some).equals(lost(offer, interval, interval.next(), some))) {
+                begins = Math.min(begins, latest(offer, interval, earliest + soaks, some));
+            }
+        }
+        return begins == Minutes.NEVER ? begins : opening(firstMachines, first, begins) - soaks;
+    }
+
+    /// The first opening of a ring's windows that are open in a minute. Without a window, a margin takes its place.
+    private static long opening(List<Cohort> cohorts, int ring, long minute) {
+        return cohorts.stream()
+                .filter(cohort -> cohort.ring() == ring)
+                .mapToLong(cohort -> cohort.window() == null
+                        ? minute - MARGIN_MINUTES
+                        : cohort.window().at(minute).start())
+                .filter(start -> start <= minute)
+                .min()
+                .orElse(minute - MARGIN_MINUTES);
+    }
+
+    private Shared shared() {
+        Shared shared = SHARED.get(topology);
+        if (shared == null || !shared.fleet().equals(fleet)) {
+            shared = new Shared(fleet, List.copyOf(Cohort.of(topology).keySet()), new ConcurrentHashMap<>());
+            SHARED.put(topology, shared);
+        }
+        return shared;
+    }
+
+    private List<Cohort> cohorts(Offer offer, int fromRing) {
+        return shared().cohorts().stream()
+                .filter(cohort -> cohort.ring() >= fromRing && cohort.products().contains(offer.product()))
+                .toList();
+    }
+
+    private MonthWalk.Interval interval(YearMonth month) {
+        return MonthWalk.Interval.of(month, FreezeCalendar.of(fleet.policy()));
     }
 
     /// The same for one machine's server or cluster alone.
@@ -57,13 +126,14 @@ public final class LastChances {
                 0,
                 0,
                 Set.of(),
-                Set.of());
+                Set.of(),
+                unit.members().size());
         return known.computeIfAbsent(
-                List.of(month.rollout(), alone), absent -> latest(month, month.appears(), List.of(alone)));
+                List.of(month.rollout(), alone),
+                absent -> latest(month, interval(month.month()), month.appears(), List.of(alone)) - MARGIN_MINUTES);
     }
 
-    private long latest(Offer month, long earliest, List<Cohort> cohorts) {
-        MonthWalk.Interval interval = MonthWalk.Interval.of(month.month(), FreezeCalendar.of(fleet.policy()));
+    private long latest(Offer month, MonthWalk.Interval interval, long earliest, List<Cohort> cohorts) {
         List<Integer> lostAnyway = lost(month, interval, earliest, cohorts);
         long inTime = earliest;
         long tooLate = interval.next();
@@ -75,7 +145,7 @@ public final class LastChances {
                 tooLate = middle;
             }
         }
-        return inTime - MARGIN_MINUTES;
+        return inTime;
     }
 
     /// How many cohorts miss the month if work takes its usual time, and how many if it takes its longest.

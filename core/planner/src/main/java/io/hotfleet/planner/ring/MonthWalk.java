@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,11 +143,18 @@ record MonthWalk(
         Map<String, Long> done = new HashMap<>(opens);
         Map<Integer, Long> firsts = new HashMap<>(ordered);
         List<Cohort> late = new ArrayList<>(lost);
+        Map<String, List<Turn>> turns = new HashMap<>();
         for (List<Cohort> batch : cohorts.stream()
                 .collect(Collectors.groupingBy(Cohort::batch, TreeMap::new, Collectors.toList()))
                 .values()) {
             for (Cohort cohort : batch) {
-                long end = end(cohort, Math.max(latest(batchOpens, cohort.products()), latest(firsts, cohort.after())));
+                List<Turn> own =
+                        turns(cohort, Math.max(latest(batchOpens, cohort.products()), latest(firsts, cohort.after())));
+                long end = own.getLast().end();
+                if (fleet.policy().mayPassLate(ring)) {
+                    cohort.products().forEach(product -> turns.computeIfAbsent(product, absent -> new ArrayList<>())
+                            .addAll(own));
+                }
                 cohort.products().forEach(product -> done.merge(product, end, Math::max));
                 cohort.before().forEach(entry -> firsts.merge(entry, end, Math::max));
                 if (end == Minutes.NEVER) {
@@ -156,6 +164,8 @@ record MonthWalk(
             done.forEach((product, end) ->
                     batchOpens.put(product, end + Objects.requireNonNullElse(rules.batchSoakMinutes(), 0)));
         }
+        // The engine passes a late ring only when it must, but the same machines get the release either way.
+        turns.forEach((product, own) -> done.put(product, majorityEnd(own)));
         long last = latest(done, done.keySet());
         // With the automatic gate, a product without pilots waits for those of the other products.
         Policy policy = fleet.policy();
@@ -184,7 +194,25 @@ record MonthWalk(
         return latest;
     }
 
-    private long end(Cohort cohort, long ready) {
+    /// The machines of a cohort that are updated at the same time.
+    ///
+    /// @param end NEVER if that is too late
+    private record Turn(long end, double machines) {}
+
+    private static long majorityEnd(List<Turn> turns) {
+        long all = Math.round(turns.stream().mapToDouble(Turn::machines).sum());
+        double updated = 0;
+        for (Turn turn :
+                turns.stream().sorted(Comparator.comparingLong(Turn::end)).toList()) {
+            updated += turn.machines();
+            if (Math.round(updated) * 2 > all) {
+                return turn.end();
+            }
+        }
+        return Minutes.NEVER;
+    }
+
+    private List<Turn> turns(Cohort cohort, long ready) {
         Assumptions assumed = fleet.assumptions();
         Policy policy = fleet.policy();
         long longest = assumed.longestSeconds(assumed.cumulativeInstall(), true, cohort.roles());
@@ -198,15 +226,19 @@ record MonthWalk(
             usual += assumed.furtherInstall().seconds();
         }
         int turns = policy.coordinated() ? Math.max(cohort.nodes(), cohort.queue()) : 1;
+        double machines = (double) cohort.machines() / turns;
+        List<Turn> all = new ArrayList<>();
         long end = ready;
         for (int turn = 0; turn < turns; turn++) {
             long start = month.unfrozenStart(
                     cohort, end + (turn > 0 && turn < cohort.nodes() ? policy.clusterSoakMinutes() : 0), longest);
             if (start == Minutes.NEVER) {
-                return start;
+                all.add(new Turn(start, machines * (turns - turn)));
+                break;
             }
             end = start + Math.ceilDiv(cautious ? longest : usual, SECONDS_A_MINUTE);
+            all.add(new Turn(end, machines));
         }
-        return end;
+        return all;
     }
 }

@@ -45,6 +45,7 @@ public final class RolloutGates implements RingGate {
     /// @param opened the minute in which each open ring opened
     /// @param batches how many batches of the last open ring are open
     /// @param hotpatchBatches how many are open to hotpatches, if that is more
+    /// @param passed the earlier rings that still have batches of their own
     /// @param soakEnds when the next ring is expected to open; NEVER while the last open ring is not complete
     /// @param ended when it finished or was aborted; otherwise NEVER
     /// @param reopened when it last ran again after it had finished; 0 if it never has
@@ -57,12 +58,33 @@ public final class RolloutGates implements RingGate {
             List<Integer> opened,
             int batches,
             int hotpatchBatches,
+            List<PassedRing> passed,
             long soakEnds,
             long ended,
             long reopened,
             @Nullable Message harm,
             @Nullable Expedite expedite,
-            Clearance clearance) {}
+            Clearance clearance) {
+
+        /// How many batches of an open ring are open.
+        int batchesOf(int ring) {
+            for (PassedRing late : passed) {
+                if (late.ring() == ring) {
+                    return late.batches();
+                }
+            }
+            return ring < opened.size() - 1 ? Integer.MAX_VALUE : batches;
+        }
+
+        int hotpatchBatchesOf(int ring) {
+            for (PassedRing late : passed) {
+                if (late.ring() == ring) {
+                    return late.hotpatchBatches();
+                }
+            }
+            return hotpatchBatches;
+        }
+    }
 
     /// @param pilots the last ring that tries the updates of a product for the others
     public RolloutGates(FleetPlan plan, List<Entry> rollouts, ToIntFunction<String> pilots, Topology topology) {
@@ -108,10 +130,7 @@ public final class RolloutGates implements RingGate {
         }
         int batch = topology.batchOf(member.number());
         boolean open = batch == 0
-                || (rollout != null
-                        && (rollout.status == Status.FINISHED
-                                || ring < rollout.opened.size() - 1
-                                || batch < rollout.batches));
+                || (rollout != null && (rollout.status == Status.FINISHED || batch < rollout.batchesOf(ring)));
         return open ? opens(offer, ring) : Minutes.NEVER;
     }
 
@@ -125,8 +144,8 @@ public final class RolloutGates implements RingGate {
     public boolean isOpenToHotpatch(Offer offer, int ring, Member member) {
         Entry rollout = of(offer).orElse(null);
         return rollout != null
-                && rollout.hotpatchBatches > rollout.batches
-                && topology.batchOf(member.number()) < rollout.hotpatchBatches
+                && rollout.hotpatchBatchesOf(ring) > rollout.batchesOf(ring)
+                && topology.batchOf(member.number()) < rollout.hotpatchBatchesOf(ring)
                 && opens(offer, ring) < Minutes.NEVER;
     }
 

@@ -5,7 +5,9 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.ring.FixScope;
+import io.hotfleet.planner.ring.PassedRing;
 import io.hotfleet.planner.ring.RingGate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param soakFrom the minute in which the last open ring was complete; NEVER while it is not
 /// @param batches how many batches of the last open ring are open
 /// @param batchSoakFrom the minute in which those were complete; NEVER while they are not, or if none follows
+/// @param passed the earlier rings that were left before their end, under `whenLate: continue`
 /// @param expedites null unless the rollout is expedited, for all machines or for some
 @NullMarked
 public record RingState(
@@ -30,6 +33,7 @@ public record RingState(
         int batches,
         long batchSoakFrom,
         HotpatchBatches hotpatches,
+        List<PassedRing> passed,
         @Nullable Expedite expedites) {
 
     /// The same as `batches` and `batchSoakFrom` for hotpatches that have hours of their own. They do not wait for
@@ -39,7 +43,7 @@ public record RingState(
     }
 
     private RingState(List<Integer> opened, long soakFrom) {
-        this(opened, soakFrom, 1, Minutes.NEVER, HotpatchBatches.FIRST, null);
+        this(opened, soakFrom, 1, Minutes.NEVER, HotpatchBatches.FIRST, List.of(), null);
     }
 
     public static RingState first(long appeared) {
@@ -80,7 +84,7 @@ public record RingState(
 
     public RingState withHotpatchBatches(int open, long completeSince) {
         return new RingState(
-                opened, soakFrom, batches, batchSoakFrom, new HotpatchBatches(open, completeSince), expedites);
+                opened, soakFrom, batches, batchSoakFrom, new HotpatchBatches(open, completeSince), passed, expedites);
     }
 
     /// How many rings are open.
@@ -108,9 +112,12 @@ public record RingState(
     public RingState with(@Nullable Expedite now) {
         int spared = Expedite.firstSparedRing(expedites);
         if (spared < opened.size() && spared != Expedite.firstSparedRing(now)) {
-            return new RingState(List.copyOf(opened.subList(0, spared + 1)), Minutes.NEVER).with(now);
+            return new RingState(opened, soakFrom)
+                    .withPassed(passed)
+                    .backTo(spared)
+                    .with(now);
         }
-        return new RingState(opened, soakFrom, batches, batchSoakFrom, hotpatches, now);
+        return new RingState(opened, soakFrom, batches, batchSoakFrom, hotpatches, passed, now);
     }
 
     /// NEVER unless the open batches soak, or have soaked, for a further one.
@@ -139,15 +146,23 @@ public record RingState(
         }) {
             next = end > minute ? Math.min(next, end) : next;
         }
+        for (RingState earlier : ofPassed()) {
+            next = Math.min(next, earlier.nextSoakEnd(policy, minute));
+        }
         return next;
     }
 
     public boolean isOpen(int ring, int batch) {
+        for (PassedRing late : passed) {
+            if (late.ring() == ring) {
+                return batch < late.batches();
+            }
+        }
         return ring < open() - 1 || (ring == open() - 1 && batch < batches);
     }
 
     public RingState withBatches(int open, long completeSince) {
-        return new RingState(opened, soakFrom, open, completeSince, hotpatches, expedites);
+        return new RingState(opened, soakFrom, open, completeSince, hotpatches, passed, expedites);
     }
 
     /// Begins or cancels the soak as the counts demand. If machines join a ring that had none to try the update on, the
@@ -173,8 +188,8 @@ public record RingState(
         }
 
         return last == open() - 1
-                ? new RingState(opened, from, batches, batchSoakFrom, hotpatches, expedites)
-                : new RingState(List.copyOf(opened.subList(0, last + 1)), from).with(expedites);
+                ? new RingState(opened, from, batches, batchSoakFrom, hotpatches, passed, expedites)
+                : inFirstBatch(opened.subList(0, last + 1), from);
     }
 
     /// No machine stands in for a test ring, so one of its own has to soak the update, unless an earlier ring has.
@@ -196,21 +211,61 @@ public record RingState(
         int removed = before - policy.rings().size();
         return removed <= 0 || open() >= before
                 ? this
-                : new RingState(List.copyOf(opened.subList(0, Math.max(1, open() - removed))), Minutes.NEVER)
-                        .with(expedites);
+                : inFirstBatch(opened.subList(0, Math.max(1, open() - removed)), Minutes.NEVER);
     }
 
     /// Returns to the first batch of a ring, if that is open.
     public RingState backTo(int ring) {
-        return ring < opened.size()
-                ? new RingState(List.copyOf(opened.subList(0, ring + 1)), Minutes.NEVER).with(expedites)
-                : this;
+        return ring < opened.size() ? inFirstBatch(opened.subList(0, ring + 1), Minutes.NEVER) : this;
     }
 
     public RingState opening(long minute) {
-        return new RingState(
-                        Stream.concat(opened.stream(), Stream.of((int) minute)).toList(), Minutes.NEVER)
-                .with(expedites);
+        return inFirstBatch(
+                Stream.concat(opened.stream(), Stream.of((int) minute)).toList(), Minutes.NEVER);
+    }
+
+    /// Opens the next ring, but not the remaining batches of this one.
+    public RingState passing(long minute) {
+        return opening(minute).withPassed(this);
+    }
+
+    /// For each of the [#passed] rings, the state as if it were the last open one.
+    public List<RingState> ofPassed() {
+        return passed.stream()
+                .map(ring -> new RingState(
+                        opened.subList(0, ring.ring() + 1),
+                        Minutes.NEVER,
+                        ring.batches(),
+                        ring.batchSoakFrom(),
+                        new HotpatchBatches(ring.hotpatchBatches(), ring.hotpatchSoakFrom()),
+                        List.of(),
+                        expedites))
+                .toList();
+    }
+
+    /// Takes over the batches of one of the states [#ofPassed].
+    public RingState withPassed(RingState earlier) {
+        PassedRing now = new PassedRing(
+                earlier.open() - 1,
+                earlier.batches,
+                earlier.batchSoakFrom,
+                earlier.hotpatches.open,
+                earlier.hotpatches.soakFrom);
+        return withPassed(Stream.concat(passed.stream().filter(ring -> ring.ring() != now.ring()), Stream.of(now))
+                .sorted(Comparator.comparingInt(PassedRing::ring))
+                .toList());
+    }
+
+    public RingState withPassed(List<PassedRing> rings) {
+        return new RingState(opened, soakFrom, batches, batchSoakFrom, hotpatches, rings, expedites);
+    }
+
+    private RingState inFirstBatch(List<Integer> rings, long completeSince) {
+        return new RingState(List.copyOf(rings), completeSince)
+                .with(expedites)
+                .withPassed(passed.stream()
+                        .filter(ring -> ring.ring() < rings.size() - 1)
+                        .toList());
     }
 
     private RingState soaking(long from) {

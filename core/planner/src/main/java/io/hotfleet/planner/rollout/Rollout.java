@@ -268,6 +268,7 @@ public record Rollout(
                 rings.opened(),
                 rings.batches(),
                 rings.hotpatches().open(),
+                rings.passed(),
                 rings.soakEnds(policy),
                 state.ended() || state.undoes() ? changed : Minutes.NEVER,
                 past instanceof Past.Reopened(long at) ? at : 0,

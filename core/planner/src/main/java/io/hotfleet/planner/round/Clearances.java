@@ -92,7 +92,10 @@ record Clearances(
         Map<String, Clearance.HeldTrial> heldTrials = over ? Map.of() : held.byRole();
         boolean unproven = isUnproven(rollout);
         Map<String, Long> triedRoles = over ? Map.of() : held.triedRoles();
+        long passes = new LateRings(reader, counts).passesAt(rollout);
+        long lateReview = passes > in.minute() ? passes : Minutes.NEVER;
         if (heldTrials.isEmpty()
+                && lateReview == Minutes.NEVER
                 && triedRoles.isEmpty()
                 && suspicion == null
                 && ringWait == null
@@ -125,7 +128,7 @@ record Clearances(
                 pilots.dismissed(),
                 same ? before.suspicion() : suspicion,
                 Math.min(
-                        Math.min(pilots.review(), Math.min(products.review(), held.review())),
+                        Math.min(Math.min(pilots.review(), lateReview), Math.min(products.review(), held.review())),
                         suspicion == null ? Minutes.NEVER : nextCure),
                 ringWait,
                 unproven,

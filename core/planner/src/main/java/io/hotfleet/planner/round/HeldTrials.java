@@ -2,6 +2,7 @@ package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.progress.RolloutCount;
 import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.progress.UnitReader;
@@ -15,8 +16,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
-/// Finds the roles that would reach later rings untried, because a rollout has passed a machine on hold. Each waits
-/// until a machine of any product has soaked the month's update, or the passed one is no longer expected to.
+/// Finds the roles that would reach later rings untried, because a rollout has passed a machine that is on hold
+/// or late. Each waits until a machine of any product has soaked the month's update, or the passed one is no longer
+/// expected to.
 @NullMarked
 final class HeldTrials {
     private final UnitReader reader;
@@ -37,6 +39,7 @@ final class HeldTrials {
 
     Map<String, Clearance.HeldTrial> byRole() {
         if (rollout.clearance().heldTrials().isEmpty()
+                && rollout.rings().passed().isEmpty()
                 && counts.of(rollout).onHold().findAny().isEmpty()) {
             return Map.of();
         }
@@ -48,7 +51,21 @@ final class HeldTrials {
                 .flatMap(name -> topology.find(name).stream())
                 .forEach(this::add);
         counts.of(rollout).onHold().mapToObj(topology::machine).forEach(this::add);
+        rollout.rings().passed().forEach(ring -> addLate(ring.ring()));
         return Map.copyOf(trials);
+    }
+
+    /// A machine that has just installed the update has not tried it yet either.
+    private void addLate(int ring) {
+        RolloutCount count = counts.of(rollout);
+        boolean justPassed = rollout.rings().opened().get(ring + 1) == reader.minute();
+        if (justPassed || count.progress().ring(ring).pending() > 0) {
+            count.units(tally -> tally.ring() == ring && (justPassed || tally.pending() > 0))
+                    .mapToObj(reader.in().topology()::unit)
+                    .flatMap(unit -> unit.members().stream())
+                    .filter(member -> member.product().equals(rollout.key().product()))
+                    .forEach(this::add);
+        }
     }
 
     /// Call it after [#byRole].

@@ -67,6 +67,9 @@ final class ProductWaits {
             for (Rollout other : month) {
                 long until = other.key().equals(own.key()) || other.state().halted() ? 0 : busyUntil(other, earlier);
                 if (until > reader.minute()) {
+                    until = Math.min(until, new LateRings(reader, counts).passesAt(other, earlier, offer, ring));
+                }
+                if (until > reader.minute()) {
                     long lastChance = reader.gates()
                             .lastChances()
                             .ofRing(offer, ring, own.rings().opened().get(ring));

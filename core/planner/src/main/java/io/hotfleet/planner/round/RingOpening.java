@@ -24,6 +24,8 @@ import org.jspecify.annotations.NullMarked;
 /// - A health verdict has covered the soak ([HealthGate]).
 /// - The units have learned of all reports, and every machine of the open rings that counts as up has a heartbeat.
 ///
+/// [LateRings] can replace the first condition. The ring that is passed then goes on opening its batches.
+///
 /// @param upToDate whether the units have learned everything that was reported
 @NullMarked
 record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, boolean upToDate) {
@@ -34,10 +36,14 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
 
         BatchCount batches = counts.of(rollout).batches();
         Rollout now = rollout.with(rollout.rings().following(progress, in.policy(), in.minute()));
-        while (mayOpenMore(now, now.rings().soakEnds(in.policy()))) {
+        while (true) {
+            boolean hasSoaked = mayOpenMore(now, now.rings().soakEnds(in.policy()));
+            if (!hasSoaked && !mayPass(now)) {
+                break;
+            }
             wake(now, now.rings().open(), 0, 1);
             RolloutProgress.Ring closed = batches.closed(now.rings());
-            if (closed.done() < closed.machines() || closed.openUnits() > 0) {
+            if (hasSoaked && (closed.done() < closed.machines() || closed.openUnits() > 0)) {
                 // Its remaining batches open too. Their machines were excused, superseded, or owed other updates.
                 wake(now, now.rings().open() - 1, now.rings().batches(), Integer.MAX_VALUE);
             }
@@ -49,20 +55,39 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
                     wake(now, ring, 0, 0);
                 }
             }
-            now = now.with(now.rings().opening(in.minute()).following(progress, in.policy(), in.minute()));
+            RingState next =
+                    hasSoaked ? now.rings().opening(in.minute()) : now.rings().passing(in.minute());
+            now = now.with(next.following(progress, in.policy(), in.minute()));
         }
 
-        now = now.with(openBatches(now, now.rings(), batches::following));
-        if (BatchCount.haveOwnHours(in.plan())) {
-            RingState ahead = openBatches(now, now.rings().ofHotpatches(), batches::followingHotpatches);
-            now = now.with(now.rings().withHotpatchBatches(ahead.batches(), ahead.batchSoakFrom()));
+        now = now.with(openBatches(now, now.rings()));
+        for (RingState late : now.rings().ofPassed()) {
+            now = now.with(now.rings().withPassed(openBatches(now, late)));
         }
         return new ScopedTurns(this, now).following();
+    }
+
+    private boolean mayPass(Rollout rollout) {
+        LateRings late = new LateRings(reader, counts);
+        return mayOpenMore(rollout, late.passesAt(rollout)) && !late.mustWait(rollout);
+    }
+
+    private RingState openBatches(Rollout rollout, RingState before) {
+        BatchCount batches = counts.of(rollout).batches();
+        RingState now = openBatches(rollout, before, batches::following);
+        if (!BatchCount.haveOwnHours(in.plan())) {
+            return now;
+        }
+        RingState ahead = openBatches(rollout, now.ofHotpatches(), batches::followingHotpatches);
+        return now.withHotpatchBatches(ahead.batches(), ahead.batchSoakFrom());
     }
 
     private RingState openBatches(Rollout rollout, RingState before, BiFunction<RingState, Long, RingState> following) {
         RingState now = following.apply(before, in.minute());
         while (mayOpenMore(rollout, now.batchSoakEnds(in.policy()))
+                && counts.of(rollout)
+                        .awaitedRetries(in.policy(), rollout, now.open() - 1)
+                        .isEmpty()
                 && reader.firstSoakAwaited(rollout).isEmpty()) {
             wake(rollout, now.open() - 1, now.batches(), now.batches() + 1);
             now = following.apply(now.withBatches(now.batches() + 1, Minutes.NEVER), in.minute());

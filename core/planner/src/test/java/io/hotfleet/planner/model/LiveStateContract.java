@@ -355,6 +355,9 @@ public abstract class LiveStateContract {
                 .accepting(new int[] {2, 1})
                 .with(RingState.first(now)
                         .withHotpatchBatches(3, now)
+                        .withBatches(2, Minutes.NEVER)
+                        .passing(now + 1)
+                        .withHotpatchBatches(3, now)
                         .with(new Expedite(
                                 List.of(
                                         new ExpediteGrant(null, 0, now + 30, now + 60, null),

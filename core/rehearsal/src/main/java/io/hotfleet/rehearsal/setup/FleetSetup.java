@@ -88,6 +88,7 @@ public record FleetSetup(
             .with(PolicySetting.FAILURE_GATE, FailureGate.AUTO)
             .with(PolicySetting.HEALTH_FINDINGS, Policy.HealthFindings.HOLD)
             .with(PolicySetting.CLUSTER_SOAK, RingLayout.CLUSTER_SOAK_MINUTES)
+            .with(PolicySetting.WHEN_LATE, Policy.WhenLate.CONTINUE)
             .with(PolicySetting.OTHER_UPDATES, Policy.OtherUpdates.WITH_RESTART);
 
     private static final int PLANNED_MACHINES_MAX = 10_000;

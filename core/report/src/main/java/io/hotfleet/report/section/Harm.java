@@ -32,6 +32,7 @@ enum Harm {
                     WINDOW_TOO_SHORT,
                     FREEZE_SKIPS_RELEASE,
                     PLAN_RING_OVERTAKEN,
+                    PLAN_WAITS_FOR_LATE_RING,
                     PLAN_HOST_HELD,
                     PLAN_OMITS_CATCH_UP,
                     ROLLOUT_STALLED,

@@ -97,7 +97,7 @@ class FleetResource {
             description = "Rings are reassigned and every unit is rescheduled; commands that have started continue."
                     + " `coordination` cannot change. An external `installer` and `approvalRequired` must be"
                     + " repeated or explicitly turned off. `zone`, `schedules`, `ringWindows` and `freezes` stay if omitted. So do"
-                    + " `pilotRoles`, `tables`, `hotpatchSchedule`, `extraWindows`, `placements`, `allowOutages` and a ring's `pilot`, which null removes."
+                    + " `pilotRoles`, `tables`, `hotpatchSchedule`, `extraWindows`, `placements`, `allowOutages`, `whenLate` and a ring's `pilot`, which null removes."
                     + " With `If-Match`, the response is 412 if the fleet has"
                     + " changed since it was read.")
     public RestResponse<Policy> policy(
