@@ -1,5 +1,6 @@
 package io.hotfleet.domain.cluster;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,7 @@ public record GroupLimits(
     }
 
     /// Whether the group means no more than "one at a time".
+    @JsonIgnore
     public boolean isDefault() {
         return withoutDefaults().equals(NONE);
     }

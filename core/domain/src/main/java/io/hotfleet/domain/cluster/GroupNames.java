@@ -12,6 +12,9 @@ public final class GroupNames {
     /// The owner of the groups that keep the servers of a doubtful cluster apart. They are no known service.
     public static final String DOUBTFUL_CLUSTER = "doubtful-cluster";
 
+    /// The group that keeps the controllers and the machines with doubtful names apart.
+    public static final String NAMED_LIKE_CONTROLLERS = "named-like-controllers";
+
     private static final int CHARS_MAX = 255;
     private static final int HEX = 16;
     private static final Pattern CODE = Pattern.compile("_x([0-9a-f]{4})");
@@ -31,6 +34,11 @@ public final class GroupNames {
 
     public static boolean isOfDoubtfulCluster(String name) {
         return name.startsWith(DOUBTFUL_CLUSTER + ".");
+    }
+
+    /// Whether the group only keeps servers apart that may belong together, and so is no known service.
+    public static boolean isPrecaution(String name) {
+        return isOfDoubtfulCluster(name) || name.equals(NAMED_LIKE_CONTROLLERS);
     }
 
     /// With the characters in place of their codes.

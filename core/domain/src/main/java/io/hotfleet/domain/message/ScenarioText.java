@@ -19,7 +19,7 @@ public enum ScenarioText implements MessageCode {
     SCENARIO_RESULT("Result", "Ergebnis"),
     SCENARIO_MEANING("What it counts", "Was sie zählt"),
     SCENARIO_COUNTS_QUORUM("times that a cluster lost its quorum", "Quorumverluste der Cluster"),
-    SCENARIO_COUNTS_GROUPS("times that a whole group was down", "Ausfälle einer ganzen Gruppe"),
+    SCENARIO_COUNTS_GROUPS("times that a group was down", "Ausfälle einer Gruppe"),
     SCENARIO_COUNTS_MINUTES("minutes in which a cluster did not serve", "Minuten, in denen ein Cluster ausfiel"),
     SCENARIO_COUNTS_RESTARTS("the most restarts of one machine", "die meisten Neustarts eines Computers"),
     SCENARIO_COUNTS_OUTSIDE(
@@ -37,6 +37,9 @@ public enum ScenarioText implements MessageCode {
     SCENARIO_GROUP_DOWN(
             "all members of the group {1} were down at {0}: {2}",
             "Am {0} waren alle Mitglieder der Gruppe {1} ausgefallen: {2}"),
+    SCENARIO_GROUP_TOO_SMALL(
+            "the group {1} needs {3} members, but had fewer at {0}, without {2}",
+            "Am {0} hatte die Gruppe {1} ohne {2} weniger als die nötigen {3} Mitglieder"),
     SCENARIO_RESTART("{1} began restart number {2} at {0}", "Am {0} begann {1} den {2}. Neustart"),
     SCENARIO_OUTSIDE_WINDOW(
             "{1} was restarting outside its window at {0}", "Am {0} startete {1} außerhalb des Wartungsfensters neu"),
@@ -107,6 +110,9 @@ public enum ScenarioText implements MessageCode {
     SCENARIO_DOWN_CLUSTER_SERVICE(
             "the faulty update had stopped the Cluster service of {0}",
             "das fehlerhafte Update hatte den Clusterdienst von {0} beendet"),
+    SCENARIO_DOWN_SERVICE(
+            "the faulty update had stopped the service of {0}",
+            "das fehlerhafte Update hatte den Dienst von {0} beendet"),
     SCENARIO_DOWN_WITH_HOST("{0} was down because its host {1}", "{0} war mit seinem Host ausgefallen ({1})"),
     SCENARIO_DOWN_WITH_CLUSTER(
             "{0} was down because the cluster of its hosts, {1}, had stopped",

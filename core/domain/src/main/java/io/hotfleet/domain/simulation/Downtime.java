@@ -27,7 +27,7 @@ public record Downtime(long fromSeconds, long toSeconds, Reason reason) {
         SHUTDOWN,
         /// A faulty update keeps Windows from starting.
         BOOT_LOOP,
-        /// Windows runs, but a faulty update has taken the node out of its cluster.
+        /// Windows runs, but a faulty update has stopped its service, and so taken a node out of its cluster.
         CLUSTER_SERVICE;
 
         /// Whether the node could hand over its roles and its vote.

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.fact.ControllerWords;
 import java.util.LinkedHashSet;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 public record ControllerNames(Set<String> likely, Set<String> doubtful) {
 
     /// The group that keeps the doubtful machines and the controllers apart.
-    public static final String GROUP = "named-like-controllers";
+    public static final String GROUP = GroupNames.NAMED_LIKE_CONTROLLERS;
 
     static final ControllerNames NONE = new ControllerNames(Set.of(), Set.of());
 

@@ -73,6 +73,11 @@ public final class Dependencies {
         public String name() {
             return spec.name();
         }
+
+        /// Below this number of machines, the group is down.
+        public int needed() {
+            return spec.limits().needed(machines.size());
+        }
     }
 
     /// The machines to which another one is related for one reason. The members of a group share one instance.

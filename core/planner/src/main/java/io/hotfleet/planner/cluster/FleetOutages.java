@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 public final class FleetOutages {
     /// Each map is in order of name.
     ///
-    /// @param groups the times in which all machines of a group were down
+    /// @param groups the times in which a group had fewer machines up than it needs
     /// @param witnesses the times in which a cluster's witness was down, for any reason; they may overlap
     public record Result(
             Map<String, OutageFigures> clusters,
@@ -46,8 +47,8 @@ public final class FleetOutages {
                     byName.getOrDefault(Part.WITNESS, Map.of()).getOrDefault(cluster.name(), List.of()));
             cluster.nodes().forEach(node -> own.addAll(ofMachine.getOrDefault(node, List.of())));
             if (cluster.witnessHost() != null) {
-                ofMachine
-                        .getOrDefault(cluster.witnessHost(), List.of())
+                ofMachine.getOrDefault(cluster.witnessHost(), List.of()).stream()
+                        .filter(one -> one.kind() != Outage.Kind.OUTSIDE_CLUSTER)
                         .forEach(one ->
                                 own.add(new Outage(Part.WITNESS_HOST, one.name(), one.kind(), one.from(), one.to())));
             }
@@ -78,7 +79,8 @@ public final class FleetOutages {
             List<List<Outage>> members = group.machines().stream()
                     .map(machine -> ofMachine.getOrDefault(machine, List.of()))
                     .toList();
-            result.groups().put(group.name(), allDown(group.name(), members, 0, end));
+            int needed = group.limits().needed(members.size());
+            result.groups().put(group.name(), tooFewUp(group.name(), members, needed, 0, end));
         }
         return result;
     }
@@ -114,23 +116,38 @@ public final class FleetOutages {
         return log;
     }
 
-    /// The times between two minutes in which all machines of a group were down.
+    /// The times between two minutes in which a group had fewer machines up than it needs.
     ///
     /// @param members the outages of each machine, in any order
-    public static List<Outage> allDown(String group, List<List<Outage>> members, long start, long end) {
-        List<Outage> common = start < end ? List.of(Outage.ofMachine(group, start, end, false)) : List.of();
+    public static List<Outage> tooFewUp(String group, List<List<Outage>> members, int needed, long start, long end) {
+        SortedMap<Long, Integer> changes = new TreeMap<>(Map.of(start, 0));
         for (List<Outage> outages : members) {
-            List<Outage> sorted = new ArrayList<>(outages);
-            sorted.sort(Comparator.comparingLong(Outage::from));
-            List<Outage> left = new ArrayList<>();
-            for (Outage time : common) {
-                for (Outage one : sorted) {
-                    append(left, time.during(Math.max(time.from(), one.from()), Math.min(time.to(), one.to())));
-                }
+            for (Outage time : joined(outages, start, end)) {
+                changes.merge(time.from(), -1, Integer::sum);
+                changes.merge(time.to(), 1, Integer::sum);
             }
-            common = left;
         }
-        return common;
+        changes.putIfAbsent(end, 0);
+        List<Outage> times = new ArrayList<>();
+        int up = members.size();
+        long since = start;
+        for (Map.Entry<Long, Integer> change : changes.entrySet()) {
+            if (up < needed) {
+                append(times, Outage.ofMachine(group, since, Math.min(change.getKey(), end), false));
+            }
+            up += change.getValue();
+            since = change.getKey();
+        }
+        return times;
+    }
+
+    /// The times between two minutes that any of these outages covers, in order.
+    public static List<Outage> joined(List<Outage> outages, long start, long end) {
+        List<Outage> sorted = new ArrayList<>(outages);
+        sorted.sort(Comparator.comparingLong(Outage::from));
+        List<Outage> times = new ArrayList<>();
+        sorted.forEach(one -> append(times, one.during(Math.max(start, one.from()), Math.min(end, one.to()))));
+        return times;
     }
 
     /// Joins the time to the last one if they touch.

@@ -7,20 +7,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// The recent outages of the machines of a live fleet's group, and the totals of the earlier times in which all of them
-/// were down. It is stored like an [OutageLog].
+/// The recent outages of the machines of a live fleet's group, and the totals of the earlier times in which too few of
+/// them were up. It is stored like an [OutageLog].
 ///
+/// @param needed how many of the machines the group needs
 /// @param log has no nodes, so it only merges the reports and bounds their list
 @NullMarked
-public record GroupLog(List<String> machines, Totals earlier, OutageLog log) {
+public record GroupLog(List<String> machines, int needed, Totals earlier, OutageLog log) {
     public static final GroupLog NONE = new GroupLog(
             List.of(),
+            1,
             new Totals(0, 0, 0, false),
             OutageLog.of(new ClusterLayout(
                     "", List.of(), List.of(), ClusterLayout.Witness.NONE, null, Quorum.Mode.DEFAULT, 0)));
 
+    /// The logs of 0.7.0 and earlier have no minimum.
+    public GroupLog {
+        needed = Math.max(1, needed);
+    }
+
     /// @param until the minute before which the totals count
-    /// @param lasting whether all machines were still down then
+    /// @param lasting whether the group was still down then
     public record Totals(int outages, long minutes, long until, boolean lasting) {}
 
     public Totals totals(long end) {
@@ -31,7 +38,7 @@ public record GroupLog(List<String> machines, Totals earlier, OutageLog log) {
         OutageLog now = change.apply(log);
         List<Outage> known =
                 Stream.concat(log.recent().stream(), now.recent().stream()).toList();
-        return new GroupLog(machines, counted(known, now.earlier().since()), now);
+        return new GroupLog(machines, needed, counted(known, now.earlier().since()), now);
     }
 
     /// The group has other machines from a minute on.
@@ -42,7 +49,15 @@ public record GroupLog(List<String> machines, Totals earlier, OutageLog log) {
         for (String machine : down) {
             now = now.began(Outage.Part.MACHINE, machine, Outage.Kind.SILENCE, minute);
         }
-        return new GroupLog(nowMachines, machines.isEmpty() ? earlier : totals(minute), now);
+        return new GroupLog(nowMachines, needed, machines.isEmpty() ? earlier : totals(minute), now);
+    }
+
+    /// The group needs this many machines from a minute on. Its earlier outages are not counted again.
+    public GroupLog needing(int nowNeeded, long minute) {
+        if (nowNeeded == needed) {
+            return this;
+        }
+        return new GroupLog(machines, nowNeeded, machines.isEmpty() ? earlier : totals(minute), log);
     }
 
     private Totals counted(List<Outage> outages, long end) {
@@ -53,7 +68,7 @@ public record GroupLog(List<String> machines, Totals earlier, OutageLog log) {
         List<List<Outage>> members = machines.stream()
                 .map(name -> byName.getOrDefault(name, List.of()))
                 .toList();
-        List<Outage> times = FleetOutages.allDown("", members, earlier.until(), end);
+        List<Outage> times = FleetOutages.tooFewUp("", members, needed, earlier.until(), end);
         boolean continues =
                 earlier.lasting() && !times.isEmpty() && times.getFirst().from() == earlier.until();
         return new Totals(

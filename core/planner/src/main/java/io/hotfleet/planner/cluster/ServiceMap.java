@@ -58,6 +58,21 @@ public final class ServiceMap {
         return byMachine.getOrDefault(machine, List.of());
     }
 
+    /// Whether it is a general group without a minimum that has the members of a declared cluster or an availability
+    /// group, and so cannot stop unless that does.
+    public boolean onlyRepeats(Service group) {
+        if (group.kind() != Service.Kind.GENERAL_GROUP
+                || group.limits().hasMinimum()
+                || group.members().isEmpty()) {
+            return false;
+        }
+        Set<Place> members = Set.copyOf(group.members());
+        return servicesOf(group.members().getFirst().machine()).stream()
+                .filter(other ->
+                        other.kind() == Service.Kind.CLUSTER || other.kind() == Service.Kind.AVAILABILITY_GROUP)
+                .anyMatch(other -> members.equals(Set.copyOf(other.members())));
+    }
+
     public Placements placements() {
         return placements;
     }

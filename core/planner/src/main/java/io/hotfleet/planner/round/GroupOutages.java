@@ -56,7 +56,8 @@ final class GroupOutages {
         Map<String, GroupLog> logs = new HashMap<>(in.state()
                 .groupLogs(groups.stream().map(Dependencies.Group::name).toList()));
         for (Dependencies.Group group : groups) {
-            GroupLog log = withMembers(logs.getOrDefault(group.name(), GroupLog.NONE), group.machines(), units);
+            GroupLog stored = logs.getOrDefault(group.name(), GroupLog.NONE);
+            GroupLog log = withMembers(stored.needing(group.needed(), in.minute()), group.machines(), units);
             for (int machine : group.machines()) {
                 for (UnaryOperator<OutageLog> change : changes.getOrDefault(machine, List.of())) {
                     log = log.after(change);

@@ -140,13 +140,16 @@ public final class FleetDowntimes {
         List<Outage> outages = new ArrayList<>();
         for (String machine : machines) {
             for (Downtime down : downtimes.apply(machine)) {
-                if (down.reason() != Downtime.Reason.CLUSTER_SERVICE || clusterOf.containsKey(machine)) {
-                    outages.add(Outage.ofMachine(
-                            machine,
-                            Minutes.notBefore(down.fromSeconds()),
-                            returnMinute(down, beginnings),
-                            down.reason().isOrderly()));
-                }
+                long from = Minutes.notBefore(down.fromSeconds());
+                long to = returnMinute(down, beginnings);
+                // Such a machine is lost to its groups, but still serves a witness.
+                boolean lacksOnlyService =
+                        down.reason() == Downtime.Reason.CLUSTER_SERVICE && !clusterOf.containsKey(machine);
+                outages.add(
+                        lacksOnlyService
+                                ? new Outage(Outage.Part.MACHINE, machine, Outage.Kind.OUTSIDE_CLUSTER, from, to)
+                                : Outage.ofMachine(
+                                        machine, from, to, down.reason().isOrderly()));
             }
         }
         for (ClusterLayout cluster : clusters) {

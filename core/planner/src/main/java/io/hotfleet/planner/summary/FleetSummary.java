@@ -120,7 +120,7 @@ public record FleetSummary(
             @JsonInclude(JsonInclude.Include.NON_NULL) Integer poolQuorumLosses,
             @JsonInclude(JsonInclude.Include.NON_NULL) ClusterLoss firstLoss) {}
 
-    /// @param outages how often all its machines were down at once, and `downtimeMinutes` for how long in total
+    /// @param outages how often it had fewer machines up than it needs, and `downtimeMinutes` for how long in total
     @Schema(name = "GroupFigures")
     public record Group(String name, String kind, int machines, int outages, long downtimeMinutes) {}
 

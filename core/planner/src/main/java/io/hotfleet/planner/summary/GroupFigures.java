@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/// Counts the times when all machines of a group were down at once, by replaying their restarts and offline periods.
+/// Counts the times when a group had too few machines up, by replaying their restarts and offline periods.
 @NullMarked
 final class GroupFigures {
     private static final int SECONDS_A_MINUTE = 60;
@@ -69,13 +69,13 @@ final class GroupFigures {
             List<List<Outage>> members = group.machines().stream()
                     .map(machine -> outages(absences.getOrDefault(machine, List.of())))
                     .toList();
-            List<Outage> allDown = FleetOutages.allDown(group.name(), members, start, end);
+            List<Outage> times = FleetOutages.tooFewUp(group.name(), members, group.needed(), start, end);
             figures.add(new Group(
                     group.name(),
                     group.spec().kind().word(),
                     group.machines().size(),
-                    allDown.size(),
-                    allDown.stream().mapToLong(time -> time.to() - time.from()).sum()));
+                    times.size(),
+                    times.stream().mapToLong(time -> time.to() - time.from()).sum()));
         }
         return figures;
     }

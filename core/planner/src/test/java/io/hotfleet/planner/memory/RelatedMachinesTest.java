@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.ShippedReleases;
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
@@ -146,6 +148,22 @@ class RelatedMachinesTest {
                                 one.name(), one.quorumLosses(), one.poolQuorumLosses(), one.serviceDowntimeMinutes())))
                 .containsExactly("pair: 1, pool null, 30 min", "s2d: 0, pool 1, 30 min");
         assertThat(summary.groups()).containsExactly(new FleetSummary.Group("g", "general", 2, 1, 30));
+    }
+
+    @Test
+    void aGroupIsDownBelowItsMinimum() {
+        List<String> members = List.of("mq-1", "mq-2", "mq-3");
+        members.forEach(name -> machine(name, null, null));
+        groups.add(new MachineGroup(
+                "mq", MachineGroup.Kind.GENERAL, members, new GroupLimits(null, MemberCount.of(2), null)));
+        long start = start(1);
+
+        report("mq-1", start + 10, Outcome.OFFLINE);
+        report("mq-2", start + 20, Outcome.OFFLINE);
+        List.of("mq-1", "mq-2").forEach(name -> report(name, start + 50, Outcome.ONLINE));
+        runUntil(start, Minutes.NEVER);
+
+        assertThat(fleet.summary().groups()).containsExactly(new FleetSummary.Group("mq", "general", 3, 1, 30));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.hotfleet.rehearsal.scenario;
 
+import io.hotfleet.domain.fleet.UpdateFault;
 import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.node.memory.Installation;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param ordered those of its downtimes that are restarts which Hotfleet ordered
 /// @param drains see [FleetDowntimes#drain]
+/// @param stoppedServices the times in which the fault `service` had stopped a service, while Windows ran
 /// @param running the updates that are in effect at the end: that of its files, and its hotpatch
 /// @param harmedSince when a faulty update first had an effect on it
 /// @param updates the releases of Windows that it installed or removed, oldest first
@@ -32,6 +34,7 @@ public record MachineLog(
         List<Downtime> downtimes,
         List<Downtime> ordered,
         List<Downtime> drains,
+        List<Downtime> stoppedServices,
         List<Period> periods,
         List<String> running,
         Optional<Instant> harmedSince,
@@ -140,6 +143,11 @@ public record MachineLog(
                 downtimes,
                 ordered,
                 Request.drainsOf(requests),
+                faults.stream()
+                        .filter(fault -> fault.kind() == UpdateFault.Kind.SERVICE && fault.fromSeconds() < endSeconds)
+                        .map(fault ->
+                                new Downtime(fault.fromSeconds(), fault.toSeconds(), Downtime.Reason.CLUSTER_SERVICE))
+                        .toList(),
                 periods,
                 isUnfinished(downtimes) ? List.of() : running,
                 firstHarm(faults, downtimes, endSeconds),

@@ -21,10 +21,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ public final class ScenarioOutages {
     private final FleetDowntimes downtimes;
     private final FleetOutages.Result counted;
     private final Map<String, Cluster> clusterOf = new HashMap<>();
+    private final Set<String> groupMembers = new HashSet<>();
     private final List<ServiceOutage> all = new ArrayList<>();
 
     /// @param subject the name of the cluster or group
@@ -65,10 +68,11 @@ public final class ScenarioOutages {
         this.terms = terms;
         this.logs = logs;
         terms.clusters().forEach(cluster -> cluster.nodes().forEach(node -> clusterOf.put(node, cluster)));
+        terms.groups().forEach(group -> groupMembers.addAll(group.machines()));
         Map<String, List<Outage>> byCluster = witnessFailures.stream().collect(Collectors.groupingBy(Outage::name));
         this.downtimes = new FleetDowntimes(
                 terms.hosts(),
-                machine -> log(machine).downtimes(),
+                this::downtimesOf,
                 machine -> log(machine).drains(),
                 node -> byCluster.getOrDefault(
                         Objects.requireNonNull(clusterOf.get(node)).name(), List.of()));
@@ -87,9 +91,8 @@ public final class ScenarioOutages {
     }
 
     public ClusterTimeline timeline(Cluster cluster) {
-        List<Outage> witnessDown = FleetOutages.allDown(
-                cluster.name(),
-                List.of(counted.witnesses().getOrDefault(cluster.name(), List.of())),
+        List<Outage> witnessDown = FleetOutages.joined(
+                counted.witnesses().getOrDefault(cluster.name(), List.of()),
                 Minutes.of(terms.start()),
                 Minutes.of(terms.end()));
         return new ClusterTimeline(
@@ -100,7 +103,9 @@ public final class ScenarioOutages {
                         .toList(),
                 witnessDown.stream()
                         .map(outage -> new ClusterTimeline.Period(
-                                ClusterTimeline.Activity.DOWN,
+                                isHostRestart(cluster, outage)
+                                        ? ClusterTimeline.Activity.RESTARTING
+                                        : ClusterTimeline.Activity.DOWN,
                                 Minutes.instant(outage.from()),
                                 Minutes.instant(outage.to()),
                                 null))
@@ -111,7 +116,38 @@ public final class ScenarioOutages {
                         .toList());
     }
 
-    /// Empty if the machine was up. One that is in no cluster does not need the Cluster service.
+    /// Whether the witness was down for all that time because its server, or a host of either, had left in order.
+    private boolean isHostRestart(Cluster cluster, Outage time) {
+        String server = cluster.witnessHost();
+        List<Downtime> stops =
+                new ArrayList<>(server == null ? List.of() : log(server).downtimes());
+        for (Hosting hosting : terms.hosts()) {
+            boolean hasServer = server != null && hosting.guests().contains(server);
+            if (hasServer || hosting.witnessed().stream().anyMatch(cluster.nodes()::containsAll)) {
+                stops.addAll(downtimes.stops(hosting));
+            }
+        }
+        List<Outage> orderly = stops.stream()
+                .filter(stop -> stop.reason().isOrderly())
+                .map(stop -> Outage.ofMachine(
+                        "", Minutes.notBefore(stop.fromSeconds()), Minutes.notBefore(stop.toSeconds()), true))
+                .toList();
+        // The count can put a return into the next minute.
+        return FleetOutages.joined(orderly, time.from(), time.to()).stream()
+                .anyMatch(restart -> restart.from() == time.from() && restart.to() >= time.to() - 1);
+    }
+
+    /// The service of a cluster's node is its Cluster service. That of any other member of a group is unknown, so
+    /// whichever an update stops counts.
+    private List<Downtime> downtimesOf(String machine) {
+        MachineLog log = log(machine);
+        return clusterOf.containsKey(machine) || log.stoppedServices().isEmpty()
+                ? log.downtimes()
+                : Stream.concat(log.stoppedServices().stream(), log.downtimes().stream())
+                        .toList();
+    }
+
+    /// Empty if the machine was up. A stopped service counts only in a cluster or group.
     Optional<Message> whyDown(String machine, Instant at) {
         return hostStop(machine, at)
                 .filter(stop -> !wentDownAlone(machine, at))
@@ -167,11 +203,19 @@ public final class ScenarioOutages {
     }
 
     private Optional<Message> ownDowntime(String machine, Instant at) {
-        return log(machine)
-                .downtimeAt(at)
-                .map(Downtime::reason)
-                .filter(reason -> reason != Downtime.Reason.CLUSTER_SERVICE || clusterOf.containsKey(machine))
-                .map(reason -> text(reason).of(machine));
+        return downtimesOf(machine).reversed().stream()
+                .filter(down -> down.covers(at.getEpochSecond()))
+                .flatMap(down -> words(machine, down.reason()).stream())
+                .findFirst();
+    }
+
+    private Optional<Message> words(String machine, Downtime.Reason reason) {
+        if (reason != Downtime.Reason.CLUSTER_SERVICE || clusterOf.containsKey(machine)) {
+            return Optional.of(text(reason).of(machine));
+        }
+        return groupMembers.contains(machine)
+                ? Optional.of(ScenarioText.SCENARIO_DOWN_SERVICE.of(machine))
+                : Optional.empty();
     }
 
     Quorum votes(String cluster, Instant at) {
@@ -215,14 +259,19 @@ public final class ScenarioOutages {
                 .map(Cluster::name)
                 .findFirst()
                 .orElse(group.name());
-        Message what = OutageText.LOSS_LASTED.of(
-                ScenarioText.SCENARIO_GROUP_DOWN.of(from, group.name(), ScenarioJudge.names(group.machines())),
-                Duration.between(from, to));
+        int needed = group.limits().needed(group.machines().size());
+        List<String> down = group.machines().stream()
+                .filter(machine -> needed == 1 || whyDown(machine, from).isPresent())
+                .toList();
+        Message state = needed == 1
+                ? ScenarioText.SCENARIO_GROUP_DOWN.of(from, group.name(), ScenarioJudge.names(down))
+                : ScenarioText.SCENARIO_GROUP_TOO_SMALL.of(from, group.name(), ScenarioJudge.names(down), needed);
+        Message what = OutageText.LOSS_LASTED.of(state, Duration.between(from, to));
         return new ServiceOutage(
                 group.name(),
                 group.kind() == MachineGroup.Kind.AVAILABILITY_GROUP ? owner : null,
-                new Loss(from, to, false, group.machines(), false, group.name()),
-                explained(what, causes(group.machines(), from)));
+                new Loss(from, to, false, down, false, group.name()),
+                explained(what, causes(down, from)));
     }
 
     private List<Message> causes(List<String> machines, Instant at) {

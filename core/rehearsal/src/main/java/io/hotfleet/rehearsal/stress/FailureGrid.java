@@ -156,7 +156,7 @@ final class FailureGrid {
         List<Outage> losses = night.ownLosses.stream()
                 .map(loss -> Outage.ofMachine("", Minutes.of(loss.from()), Minutes.of(loss.to()), false))
                 .toList();
-        return FleetOutages.allDown("", List.of(losses), 0, Minutes.NEVER).stream()
+        return FleetOutages.joined(losses, 0, Minutes.NEVER).stream()
                 .mapToLong(time -> time.to() - time.from())
                 .sum();
     }

@@ -7,12 +7,14 @@ import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.node.view.NodeView;
 import io.hotfleet.node.workflow.Fault;
+import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.scenario.ClusterTimeline.Activity;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
 import io.hotfleet.report.scenario.ScenarioVerdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -205,6 +207,71 @@ class InMemoryScenarioTest {
                         + "events: [{at: 2026-11-11, machine: db-1, fault: meteor}]\nscenario: {from: 2026-11}"))
                 .hasMessageContainingAll(
                         Stream.of(Fault.values()).map(NodeView::word).toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster-service, 1", "service, 1", "cpu, 0"})
+    void aGroupIsDownWhileAnUpdateHasStoppedTheServiceOfEveryMember(String fault, long outages) {
+        ScenarioVerdict verdict = run("""
+                servers: [login-a, login-b]
+                neverTogether: [{name: logins, machines: [login-a, login-b]}]
+                policy: {outOfBand: none}
+                scenario: {from: 2026-11, faulty: ["KB5131077:%s+3h"]}
+                """.formatted(fault));
+
+        assertThat(verdict.figures()).containsEntry("groupsDown", outages).containsEntry("downAtEnd", 2 * outages);
+        if (outages > 0) {
+            assertThat(failures(verdict)).contains("the faulty update had stopped the service of login-b");
+        }
+    }
+
+    @Test
+    void aWitnessOutlivesTheStoppedServiceOfItsServer() {
+        ScenarioVerdict verdict = run("""
+                clusters: [{name: db, nodes: 2, witness: file-share, witnessHost: files}]
+                servers: [{name: files, roles: [file-server]}, spare]
+                neverTogether: [{name: shares, machines: [files, spare]}]
+                policy: {outOfBand: none}
+                scenario: {from: 2026-11, faulty: ["KB5131077:cluster-service@file-server"]}
+                """);
+
+        assertThat(verdict.figures()).containsEntry("downAtEnd", 1L);
+        assertThat(verdict.clusters().getFirst().witnessDown()).noneMatch(down -> down.activity() == Activity.DOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'maxUnavailable: 2', 0", "'minAvailable: 2', 0", "'minAvailable: 3', 1", "'minAvailable: 60%', 1"})
+    void aGroupIsDownBelowItsMinimum(String limit, long outages) {
+        ScenarioVerdict verdict = run("""
+                servers: ["mq-[1-4]"]
+                neverTogether: [{name: mq, machines: ["mq-[1-4]"], %s}]
+                events:
+                  - {from: 2026-11-25T10:00Z, for: 1h, machine: mq-1, offline: true}
+                  - {from: 2026-11-25T10:40Z, for: 1h, machine: mq-3, offline: true}
+                scenario: {from: 2026-11}
+                """.formatted(limit));
+
+        assertThat(verdict.figures()).containsEntry("groupsDown", outages);
+        if (outages > 0) {
+            assertThat(failures(verdict)).contains("needs 3 members", "without mq-1, mq-3", "20 minutes");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"files, files", "'{name: files, runsOn: hv}', hv"})
+    void aWitnessRestartsWithItsServerAndFailsWithIt(String server, String failing) {
+        ScenarioVerdict verdict = run("""
+                clusters: [{name: db, nodes: 2, witness: file-share, witnessHost: files}]
+                servers: [%s, hv]
+                events: [{at: 2026-11-05T10:00Z, machine: %s, fault: power-loss}]
+                scenario: {from: 2026-10}
+                """.formatted(server, failing));
+
+        List<Activity> drawn = verdict.clusters().getFirst().witnessDown().stream()
+                .map(ClusterTimeline.Period::activity)
+                .toList();
+        assertThat(drawn.getLast()).isEqualTo(Activity.DOWN);
+        assertThat(drawn.subList(0, drawn.size() - 1)).containsOnly(Activity.RESTARTING);
     }
 
     private static ScenarioVerdict run(String file) {

@@ -118,6 +118,7 @@ class ScenarioJudgeTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         List.of("KB5122871"),
                         Optional.empty(),
                         List.of(),
@@ -125,6 +126,7 @@ class ScenarioJudgeTest {
         logs.put(
                 "dc-2",
                 new MachineLog(
+                        List.of(),
                         List.of(),
                         List.of(),
                         List.of(),
@@ -143,6 +145,7 @@ class ScenarioJudgeTest {
         logs.put(
                 "dc-2",
                 new MachineLog(
+                        List.of(),
                         List.of(),
                         List.of(),
                         List.of(),
@@ -216,6 +219,7 @@ class ScenarioJudgeTest {
                 absent -> new MachineLog(
                         new ArrayList<>(),
                         new ArrayList<>(),
+                        List.of(),
                         List.of(),
                         List.of(),
                         List.of(BASELINE),

@@ -202,7 +202,7 @@ public final class Headline {
         firstLoss();
         int groups = report.groupOutages(saving.strategy());
         if (groups > 0) {
-            sentences.add(tr("Outages in which all machines of a group are down: %s.", Words.count(groups)));
+            sentences.add(tr("Outages in which a group has too few machines up: %s.", Words.count(groups)));
         }
         int failed = strategy.months().stream().mapToInt(Month::failed).sum();
         int pending = strategy.months().stream().mapToInt(Month::pending).sum();
