@@ -14,7 +14,6 @@ import io.hotfleet.planner.cluster.Service;
 import io.hotfleet.planner.topology.DeclaredTopology;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,7 +50,7 @@ final class FileRelations {
         Map<String, List<String>> groups = new TreeMap<>();
         for (Service service : model.serviceMap().services()) {
             if (service.kind() != Service.Kind.CONTROLLERS_BY_ROLE) {
-                groups.put(describe(service), names(service.participants()));
+                put(describe(service), new Lanes(service, model.hosts()).members(), groups);
             }
         }
         return groups;
@@ -62,14 +61,11 @@ final class FileRelations {
     Map<String, List<String>> implied() {
         Map<String, List<String>> groups = new TreeMap<>();
         for (Service service : model.serviceMap().services()) {
-            Set<Place> machines = new LinkedHashSet<>(service.participants());
-            for (Place participant : service.participants()) {
-                model.hosts().hostsOf(participant.machine()).forEach(carried -> machines.add(carried.host()));
-            }
-            if (!service.participants().containsAll(machines)) {
-                groups.put(describe(service) + " with its hosts", names(machines));
+            List<Set<Place>> lanes = new Lanes(service, model.hosts()).withHosts();
+            if (!lanes.stream().allMatch(service.participants()::containsAll)) {
+                put(describe(service) + " with its hosts", lanes, groups);
             } else if (service.kind() == Service.Kind.CONTROLLERS_BY_ROLE) {
-                groups.put(describe(service), names(machines));
+                put(describe(service), lanes, groups);
             }
         }
         for (int host : model.hosts().hosts()) {
@@ -79,6 +75,21 @@ final class FileRelations {
             }
         }
         return groups;
+    }
+
+    private void put(String description, List<? extends Collection<Place>> lanes, Map<String, List<String>> groups) {
+        for (int i = 0; i < lanes.size(); i++) {
+            groups.put(lanes.size() == 1 ? description : description + ", part " + (i + 1), names(lanes.get(i)));
+        }
+    }
+
+    /// The most turns that a group needs which can spare several members; 0 if there is no such group.
+    int turnsOfFarms() {
+        return model.serviceMap().services().stream()
+                .filter(service -> service.spare() > 1)
+                .mapToInt(service -> Math.ceilDiv(service.members().size(), service.spare()))
+                .max()
+                .orElse(0);
     }
 
     /// Nodes that the scheduler would never restart, because their cluster or its storage pool would go offline.

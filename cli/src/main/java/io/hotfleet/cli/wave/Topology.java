@@ -41,6 +41,7 @@ public final class Topology {
     private final List<String> ofFiles = new ArrayList<>();
     private final boolean partly;
     private boolean toldClusters;
+    private int turnsOfFarms;
 
     /// @param partly whether a group may have members that the plan cannot keep apart
     public Topology(InventoryView inventory, boolean partly) {
@@ -87,6 +88,7 @@ public final class Topology {
         implied.values().removeIf(notFound::containsAll);
         addGroupsOfFiles(implied, notFound).forEach(member -> doubt(NOT_KEPT_APART, member));
 
+        turnsOfFarms = relations.turnsOfFarms();
         Set<String> planned = Set.copyOf(machineById.values());
         relations.indispensableNodes().stream().filter(planned::contains).forEach(indispensable::add);
         relations.heldHosts().stream().filter(planned::contains).forEach(heldHosts::add);
@@ -246,6 +248,11 @@ public final class Topology {
                 .filter(members -> members.size() > 1)
                 .distinct()
                 .toList();
+    }
+
+    /// A farm could be divided into other [Lanes], so what a search proves about its lanes does not hold for the farm.
+    int lowerBound(Waves waves) {
+        return turnsOfFarms == 0 ? waves.lowerBound() : Math.min(turnsOfFarms, waves.lowerBound());
     }
 
     List<String> warnings() {

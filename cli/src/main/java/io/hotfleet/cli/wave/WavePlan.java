@@ -90,9 +90,9 @@ public final class WavePlan {
         lines.add("Machines: %d. Groups kept apart: %d. Schedules: %d."
                 .formatted(topology.machineById().size(), topology.groups().size(), schedules.size()));
         lines.add("Waves: " + count
-                + (count == waves.lowerBound()
+                + (count == topology.lowerBound(waves)
                         ? ", the fewest possible."
-                        : "; at least " + waves.lowerBound() + " are needed."));
+                        : "; at least " + topology.lowerBound(waves) + " are needed."));
         for (int wave = 1; wave <= count; wave++) {
             lines.add("%3d  %s  %s"
                     .formatted(
@@ -109,7 +109,7 @@ public final class WavePlan {
         ObjectNode plan = JsonNodeFactory.instance
                 .objectNode()
                 .put("waves", waves.members().size())
-                .put("lowerBound", waves.lowerBound());
+                .put("lowerBound", topology.lowerBound(waves));
         warnings.forEach(plan.putArray("warnings")::add);
         for (Schedule schedule : schedules) {
             schedule.machineIds().forEach(id -> plan.withArrayProperty("machines")

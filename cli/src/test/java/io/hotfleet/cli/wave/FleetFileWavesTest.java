@@ -23,12 +23,14 @@ import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// From a fleet file and Azure's rows to the waves. No resource has the name of its host.
@@ -126,6 +128,41 @@ class FleetFileWavesTest {
         assertThat(held.warnings()).anyMatch(warning -> warning.endsWith("policy.allowOutages: hv-1"));
         assertThat(waves(topology(fleet + "policy: {allowOutages: [domain-controllers]}", false)))
                 .containsKey("hv-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, , 3", "50%, , 2", "100%, 4, 3", "1, , 6"})
+    void aWaveTakesAsManyMembersOfAFarmAsItsLimitsAllow(String most, String least, int count) throws IOException {
+        IntStream.rangeClosed(1, 6).forEach(number -> subscription.addMachine("i-web-" + number, "web-" + number));
+        Map<String, Integer> waves = waves(topology("""
+                servers: [{name: "web-[1-6]"}]
+                neverTogether: [{name: web, machines: ["web-[1-6]"], maxUnavailable: %s, minAvailable: %s}]
+                """.formatted(most, least == null ? 0 : least), false));
+
+        waves.keySet().removeIf(name -> !name.startsWith("web"));
+        assertThat(waves.values().stream().collect(Collectors.groupingBy(wave -> wave, Collectors.counting())))
+                .hasSize(count)
+                .allSatisfy((wave, members) -> assertThat(members).isEqualTo(6 / count));
+    }
+
+    @Test
+    void aHostCountsWithTheMembersOfAFarmThatItCarries() throws IOException {
+        IntStream.rangeClosed(1, 6).forEach(number -> subscription.addMachine("i-web-" + number, "web-" + number));
+        Map<String, Integer> waves = waves(topology("""
+                servers:
+                  - {name: "hv-[1-2]"}
+                  - {name: "web-[1-3]", runsOn: hv-1}
+                  - {name: web-4, runsOn: hv-2}
+                  - {name: "web-[5-6]"}
+                neverTogether: [{name: web, machines: ["web-[1-6]"], maxUnavailable: 2}]
+                """, false));
+
+        waves.keySet().removeIf(name -> !name.startsWith("web") && !name.startsWith("hv"));
+        int crowded = waves.remove("hv-1");
+        assertThat(waves).doesNotContainValue(crowded);
+        assertThat(waves.get("hv-2")).isNotEqualTo(waves.get("web-4"));
+        assertThat(waves.values().stream().collect(Collectors.groupingBy(wave -> wave, Collectors.counting())))
+                .allSatisfy((wave, machines) -> assertThat(machines).isLessThanOrEqualTo(2));
     }
 
     private Topology topology(boolean partly) throws IOException {

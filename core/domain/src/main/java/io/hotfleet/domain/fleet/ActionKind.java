@@ -175,6 +175,12 @@ public enum ActionKind {
             "machine record {fleet} {machines} --dismiss",
             "POST machine-edits",
             "claims/dismiss?machines={machines}"),
+    DECLINE_GROUP(
+            ActionText.LABEL_DECLINE_GROUP,
+            ActionText.WHEN_DECLINE_GROUP,
+            "apply FILES --fleet {fleet} --dry-run",
+            "DELETE groups/{group}",
+            "services"),
     RESUME_FLEET(
             ActionText.LABEL_RESUME_FLEET,
             ActionText.WHEN_RESUME_FLEET,

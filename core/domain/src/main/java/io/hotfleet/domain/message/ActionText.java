@@ -77,6 +77,10 @@ public enum ActionText implements MessageCode {
             "Ändern Sie das Wartungsfenster, und prüfen Sie die Auswirkung"),
     LABEL_SHOW_HOLDS("Show holds", "Sperren anzeigen"),
     WHEN_SHOW_HOLDS("List the holds", "Zeigen Sie die Sperren an"),
+    LABEL_DECLINE_GROUP("Decline the group", "Gruppe ablehnen"),
+    WHEN_DECLINE_GROUP(
+            "To decline the group, remove it under Services, or from your files",
+            "Um die Gruppe abzulehnen, entfernen Sie sie unter Dienste oder aus Ihren Dateien"),
     LABEL_SHOW_BLOCKS("Show blocks", "Blockierungen anzeigen"),
     WHEN_SHOW_BLOCKS("List the blocked updates", "Zeigen Sie die blockierten Updates an");
 

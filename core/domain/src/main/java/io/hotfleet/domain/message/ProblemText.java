@@ -269,6 +269,9 @@ public enum ProblemText implements MessageCode {
     DO_START_PEER(
             "Bring back the machine that is down or paused, or remove it from the fleet.",
             "Nehmen Sie den ausgefallenen oder angehaltenen Computer wieder in Betrieb, oder entfernen Sie ihn aus der Flotte."),
+    DO_DECLINE_GROUP(
+            "If the members of {0} do not back each other up, decline the group: Hotfleet only proposed it.",
+            "Wenn die Mitglieder von {0} einander nicht vertreten, lehnen Sie die Gruppe ab: Hotfleet hat sie nur vorgeschlagen."),
     DO_RESTART("The machine needs a restart.", "Der Computer braucht einen Neustart."),
     DO_APPROVE_AT_SOURCE(
             "Make the update source offer the update, for example by approving it in WSUS.",

@@ -151,6 +151,13 @@ public enum WaitText implements MessageCode {
     HOSTS_WITNESS("it hosts the witness of {0}", "auf ihm liegt der Zeuge von {0}"),
     SAME_CLUSTER("both are nodes of cluster {0}", "beide sind Knoten des Clusters {0}"),
     SAME_GROUP("both are in group {0}", "beide gehören zur Gruppe {0}"),
+    SAME_LIMITED_GROUP(
+            "group {0} can spare only {1} of its members at a time",
+            "die Gruppe {0} kann nur {1} ihrer Mitglieder gleichzeitig entbehren"),
+    SAME_PROPOSED_GROUP("both are in the proposed group {0}", "beide gehören zur vorgeschlagenen Gruppe {0}"),
+    GROUP_TOO_SMALL(
+            "group {0} needs {1} members, and only {2} are in the fleet; add a member, or lower its minimum",
+            "die Gruppe {0} braucht {1} Mitglieder, und nur {2} gehören zur Flotte; fügen Sie ein Mitglied hinzu, oder senken Sie ihr Minimum"),
     SAME_CLAIM("both report that they are nodes of cluster {0}", "beide melden sich als Knoten des Clusters {0}"),
     IS_OUTSIDE_CLUSTER("has left its cluster", "hat seinen Cluster verlassen"),
     BOTH_CONTROLLERS("both are domain controllers", "beide sind Domänencontroller"),

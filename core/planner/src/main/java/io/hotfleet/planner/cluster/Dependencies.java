@@ -1,5 +1,6 @@
 package io.hotfleet.planner.cluster;
 
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.NullMarked;
 /// Machines are *related* if they must not be unavailable at the same time although they may belong
 /// to different units: the host of a cluster's witness and each node of that cluster, and the machines of a group. The
 /// relation is symmetric but not transitive: two clusters whose witnesses share a host are not related to each other.
+///
+/// A group with limits lets several of its members be unavailable, so they are counted instead of compared in pairs.
 ///
 /// Stand-alone machines that report the same cluster are related like those of a group. If that cluster is declared,
 /// they also need its nodes, but the nodes do not need them.
@@ -186,11 +189,29 @@ public final class Dependencies {
         return ties.getOrDefault(machine, List.of()).stream().filter(tie -> tie.relation() == relation);
     }
 
-    /// How the other machine is related to the first; empty if it is not.
+    /// The reason of a [Link] between two members of a group.
+    public static Message whyInGroup(String name, GroupLimits limits, int members) {
+        if (limits.isProposed()) {
+            return WaitText.SAME_PROPOSED_GROUP.of(name);
+        }
+        int spare = limits.spare(members);
+        return spare > 1 ? WaitText.SAME_LIMITED_GROUP.of(name, spare) : WaitText.SAME_GROUP.of(name);
+    }
+
+    /// Whether two machines never restart at once, because they are linked or their group can spare only one.
+    public boolean takeTurns(int machine, int other) {
+        return link(machine, other).isPresent()
+                || serviceMap.servicesOf(machine).stream()
+                        .filter(service -> service.isLimited() && service.spare() <= 1)
+                        .anyMatch(serviceMap.servicesOf(other)::contains);
+    }
+
+    /// How the other machine is related to the first; empty if it is not, or only through a group with limits.
     public Optional<Link> link(int machine, int other) {
         for (Tie tie : ties.getOrDefault(machine, List.of())) {
             Integer unit = tie.unitByMachine().get(other);
-            if (unit != null && other != machine && tie.relation() != Relation.CLAIMANT) {
+            boolean isBinding = tie.relation() != Relation.CLAIMANT && tie.relation() != Relation.LIMITED_GROUP;
+            if (unit != null && other != machine && isBinding) {
                 return Optional.of(new Link(other, unit, tie.why(), tie.relation()));
             }
         }
@@ -315,7 +336,10 @@ public final class Dependencies {
         }
 
         public void group(MachineGroup group, Collection<Place> machines, List<String> unregistered) {
-            Tie tie = Tie.of(WaitText.SAME_GROUP.of(group.name()), machines, Relation.GROUP);
+            Tie tie = Tie.of(
+                    whyInGroup(group.name(), group.limits(), machines.size()),
+                    machines,
+                    group.limits().isDefault() ? Relation.GROUP : Relation.LIMITED_GROUP);
             groups.add(new Group(group, List.copyOf(tie.unitByMachine().keySet()), unregistered));
             if (tie.unitByMachine().size() > 1) {
                 tie.unitByMachine().forEach((machine, unit) -> add(new Place(machine, unit), tie));

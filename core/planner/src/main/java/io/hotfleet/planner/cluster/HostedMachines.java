@@ -268,12 +268,12 @@ public final class HostedMachines {
                 .anyMatch(place -> place.machine() == other || carries(other, place.machine()));
     }
 
-    /// A service from which the restart of either machine takes a participant.
+    /// A service from which the restart of either machine takes a participant, and that cannot spare both.
     public Optional<Service> sharedService(int machine, int other) {
         List<Service> theirs = stakes(other).stream().map(Stake::service).toList();
         return stakes(machine).stream()
                 .map(Stake::service)
-                .filter(theirs::contains)
+                .filter(service -> service.spare() <= 1 && theirs.contains(service))
                 .findFirst();
     }
 

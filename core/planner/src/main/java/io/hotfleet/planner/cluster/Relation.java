@@ -10,6 +10,8 @@ public enum Relation {
     /// The host of its cluster's witness, or a node of the cluster whose witness it hosts.
     WITNESS,
     GROUP,
+    /// Another member of a group with limits. It counts against those, and need not be available itself.
+    LIMITED_GROUP,
     /// Both are stand-alone machines that report the same cluster.
     FELLOW_CLAIMANT,
     /// A node of the declared cluster that it claims.
@@ -27,7 +29,7 @@ public enum Relation {
     /// False if the other machine only must not restart at the same time, and may be down or unhealthy.
     public boolean isNeeded() {
         return switch (this) {
-            case PEER, WITNESS, GROUP, FELLOW_CLAIMANT, CLAIMED_NODE, FIRST -> true;
+            case PEER, WITNESS, GROUP, LIMITED_GROUP, FELLOW_CLAIMANT, CLAIMED_NODE, FIRST -> true;
             case CLAIMANT, CONTROLLER, CONTROLLER_BESIDE_HOSTS, THEN -> false;
         };
     }

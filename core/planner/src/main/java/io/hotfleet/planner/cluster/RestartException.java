@@ -33,7 +33,12 @@ public enum RestartException {
     /// was never seen, is reported as stopped or has been down for a day is ignored while a third one is up.
     FORGOTTEN_CONTROLLER,
     /// Without the automatic gate, a controller waits only for one that is away with its host.
-    CONTROLLERS_WITHOUT_GATE;
+    CONTROLLERS_WITHOUT_GATE,
+    /// A member of a group with limits that is unavailable itself only takes turns, because its restart may be its
+    // cure.
+    ALREADY_UNAVAILABLE,
+    /// Nobody has confirmed the group, so a member without an agent must not stop the others.
+    UNSEEN_IN_PROPOSED_GROUP;
 
     public static final long FORGOTTEN_AFTER_MINUTES = Duration.ofDays(1).toMinutes();
 
@@ -47,6 +52,11 @@ public enum RestartException {
         boolean isOff();
 
         boolean isOutsideCluster();
+
+        /// Whether the machine is down or has left its cluster. It is not if that is merely unknown.
+        boolean isUnavailable();
+
+        boolean isGroupProposed();
 
         boolean partnerGoesDownToo();
 
@@ -101,6 +111,9 @@ public enum RestartException {
             case FORGOTTEN_CONTROLLER ->
                 relation == Relation.CONTROLLER && isForgotten(absence, known) && known.anotherControllerIsUp();
             case CONTROLLERS_WITHOUT_GATE -> relation == Relation.CONTROLLER_BESIDE_HOSTS && !isWithHost;
+            case ALREADY_UNAVAILABLE ->
+                relation == Relation.LIMITED_GROUP && !mayBeRestarting(absence) && known.isUnavailable();
+            case UNSEEN_IN_PROPOSED_GROUP -> absence.urgency() == Absence.Urgency.UNKNOWN && known.isGroupProposed();
         };
     }
 

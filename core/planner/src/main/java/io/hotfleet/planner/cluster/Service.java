@@ -72,6 +72,16 @@ public record Service(
         return limits.needed(members.size());
     }
 
+    /// Whether its members are counted against limits, instead of all waiting for each other.
+    public boolean isLimited() {
+        return !limits.isDefault();
+    }
+
+    /// How many members may be unavailable at once.
+    public int spare() {
+        return limits.spare(members.size());
+    }
+
     /// Whether it still serves after some machines have gone down in the same moment.
     ///
     /// @param orderly those of them that hand their votes over first

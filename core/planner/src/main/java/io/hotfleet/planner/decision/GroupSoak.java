@@ -64,7 +64,33 @@ record GroupSoak(
         }
         boolean isClusterAlone =
                 service.votes() != null && service.votes().witnessHosts().isEmpty();
+        if (service.isLimited() && isFirstAtWork(service, member, minute)) {
+            return minute + minutes();
+        }
         return isClusterAlone ? 0 : afterFirst(service.participants(), member, minute);
+    }
+
+    /// Several members of this group may restart at once, so nothing else keeps them from following a first one that
+    /// takes longer than expected.
+    private boolean isFirstAtWork(Service group, Member member, long minute) {
+        boolean isAtWork = false;
+        for (Dependencies.Place place : group.members()) {
+            UnitSnapshot unit = rules.related().units().unit(place.unit());
+            Member peer = unit.unit().member(place.machine());
+            if (has(unit, peer, minute)) {
+                return false;
+            }
+            isAtWork |= peer.number() != member.number()
+                    && installingUntil(unit, peer, minute) > 0
+                    && rules.isAtWork(unit, peer.number(), minute);
+        }
+        return isAtWork;
+    }
+
+    private boolean has(UnitSnapshot unit, Member peer, long minute) {
+        Node node = unit.node(peer.number());
+        return contains(peer, node.kb())
+                && !CumulativeChoice.awaits(plan, node, peer.product(), wanted.appears(), minute);
     }
 
     private long afterEach(List<Dependencies.Place> nodes, Member member, long minute) {
@@ -81,10 +107,8 @@ record GroupSoak(
         for (Dependencies.Place place : peers) {
             UnitSnapshot unit = rules.related().units().unit(place.unit());
             Member peer = unit.unit().member(place.machine());
-            Node node = unit.node(peer.number());
-            if (contains(peer, node.kb())
-                    && !CumulativeChoice.awaits(plan, node, peer.product(), wanted.appears(), minute)) {
-                first = Math.min(first, node.marks().installedAt());
+            if (has(unit, peer, minute)) {
+                first = Math.min(first, unit.node(peer.number()).marks().installedAt());
             } else if (peer.number() != member.number()) {
                 installing = Math.max(installing, installingUntil(unit, peer, minute));
             }

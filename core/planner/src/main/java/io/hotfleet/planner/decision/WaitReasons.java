@@ -131,7 +131,7 @@ public record WaitReasons(UnitDecider decider) {
     }
 
     private Optional<Obstacle> related(UnitSnapshot unit, Member member, long minute) {
-        return Optional.ofNullable(decider.rules.refusal(unit, member, minute));
+        return Optional.ofNullable(decider.rules.objection(unit, member, minute));
     }
 
     private static Optional<Obstacle> because(WaitCode code, Message message) {

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.problem;
 
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
@@ -390,14 +391,21 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                     ExposureText.DO_AWAIT_SUCCESSOR.of(),
                     obstacle.message()));
         }
-        return code.has(WaitCode.Trait.LASTING) || (code == WaitCode.WITHDRAWN_COMMAND && dependsOnReport())
-                ? Optional.of(own(
-                        ProblemKind.BLOCKED,
-                        code.name(),
-                        ProblemText.CAUSE_BLOCKED.of(),
-                        Remedies.forWait(code),
-                        obstacle.message()))
-                : Optional.empty();
+        if (!code.has(WaitCode.Trait.LASTING) && !(code == WaitCode.WITHDRAWN_COMMAND && dependsOnReport())) {
+            return Optional.empty();
+        }
+        String guessed = Remedies.proposedGroup(obstacle.message());
+        Problem problem = own(
+                ProblemKind.BLOCKED,
+                guessed == null ? code.name() : code.name() + "/" + guessed,
+                ProblemText.CAUSE_BLOCKED.of(),
+                Remedies.forWait(code),
+                obstacle.message());
+        return Optional.of(
+                guessed == null
+                        ? problem
+                        : problem.noting(ProblemText.DO_DECLINE_GROUP.of(guessed))
+                                .offering(ActionKind.DECLINE_GROUP.with("group", guessed)));
     }
 
     /// Without heartbeats, a withdrawn restart blocks its machine's partners until that reports, which it may never do.

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// Something in a live fleet that needs a person. Times are the fleet's minutes.
 ///
 /// @param id distinguishes it from others of its kind and rollout, and stays the same while it lasts. For DEFERRED it
-///     is the report's code, for BLOCKED, HELD and STALLED the wait's code, and for FAILED the KB
+///     is the report's code, for BLOCKED, HELD and STALLED the wait's code, and for FAILED the KB. A proposed group's
+///     name follows the code of a wait that it causes
 /// @param since NEVER if the fleet's state does not show when it began
 /// @param window the start of the next maintenance window that it would waste; or NEVER
 /// @param count how many machines have it; 0 for a problem of a rollout or of the fleet

@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.Action;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
+import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
@@ -40,6 +41,16 @@ final class Remedies {
                     default -> ProblemText.DO_REMOVE_CAUSE;
                 };
         return text.of();
+    }
+
+    /// The proposed group because of which a machine waits for its partner; null if it waits for another reason.
+    static @Nullable String proposedGroup(Message reason) {
+        for (Object argument : reason.arguments()) {
+            if (argument instanceof Message why && why.is(WaitText.SAME_PROPOSED_GROUP)) {
+                return why.arguments().getFirst().toString();
+            }
+        }
+        return null;
     }
 
     /// The actions that follow a remedy, and that need no rollout.

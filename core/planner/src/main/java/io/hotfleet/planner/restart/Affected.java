@@ -3,6 +3,7 @@ package io.hotfleet.planner.restart;
 import io.hotfleet.domain.message.HostText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
+import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.Dependencies.Link;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.HostedMachines.OrderStake;
@@ -19,9 +20,41 @@ import org.jspecify.annotations.Nullable;
 /// A machine that a restart takes down, with those that have to do without it in a service or an order.
 ///
 /// @param via the restarting machine itself, or one of its guests. Its machine is 0 if it is not registered
-/// @param service the name of a guest's service; empty for the restarting machine and for an order
+/// @param service the name of a guest's service or of a group with limits; otherwise empty
+/// @param limited the group against whose limits the partners are counted; null if the restart needs each of them
 @NullMarked
-record Affected(Place via, boolean isGuest, String service, List<Link> partners) {
+record Affected(
+        Place via,
+        boolean isGuest,
+        String service,
+        List<Link> partners,
+        @Nullable Service limited) {
+
+    Affected(Place via, boolean isGuest, String service, List<Link> partners) {
+        this(via, isGuest, service, partners, null);
+    }
+
+    /// One for each group with limits that has the machine itself as a member.
+    static List<Affected> limitedGroups(RelatedMachines related, Unit unit, Member member) {
+        List<Affected> all = new ArrayList<>();
+        for (Service service : related.dependencies().serviceMap().servicesOf(member.number())) {
+            if (service.isLimited()) {
+                all.add(inLimitedGroup(related, service, new Place(member.number(), unit.number()), member));
+            }
+        }
+        return all;
+    }
+
+    /// Its partners are the members that the restart leaves up.
+    private static Affected inLimitedGroup(RelatedMachines related, Service group, Place via, Member restarting) {
+        Message why = Dependencies.whyInGroup(
+                group.name(), group.limits(), group.members().size());
+        List<Link> partners = new ArrayList<>();
+        add(group.members(), restarting, via, why, Relation.LIMITED_GROUP, partners);
+        partners.removeIf(link -> related.hosts().carries(restarting.number(), link.machine()));
+        related.units().prefetch(partners.stream().map(Link::unit).toList());
+        return new Affected(via, via.machine() != restarting.number(), group.name(), partners, group);
+    }
 
     /// The other nodes of the machine's own cluster.
     static Affected cluster(Unit unit, @Nullable Member member) {
@@ -36,9 +69,9 @@ record Affected(Place via, boolean isGuest, String service, List<Link> partners)
         return new Affected(new Place(machine, unit.number()), false, "", peers);
     }
 
-    /// The machine's own partners in other units.
+    /// The machine's own partners in other units, without those of groups with limits.
     static Affected related(RelatedMachines related, Unit unit, Member member) {
-        List<Link> partners = related.links(unit, member);
+        List<Link> partners = related.bindingLinks(unit, member);
         partners.addAll(related.dependencies().claimants(member.number()));
         for (Stake stake : related.hosts().stakes(member.number())) {
             if (stake.via().machine() == member.number()
@@ -55,7 +88,11 @@ record Affected(Place via, boolean isGuest, String service, List<Link> partners)
         List<Affected> all = new ArrayList<>();
         for (Stake stake : related.hosts().stakes(host.number())) {
             if (stake.via().machine() != host.number()) {
-                all.add(new Affected(stake.via(), true, stake.service().name(), partners(stake, host)));
+                all.add(
+                        stake.service().isLimited()
+                                ? inLimitedGroup(related, stake.service(), stake.via(), host)
+                                : new Affected(
+                                        stake.via(), true, stake.service().name(), partners(stake, host)));
             }
         }
         for (OrderStake stake : related.hosts().orderStakes(host.number())) {

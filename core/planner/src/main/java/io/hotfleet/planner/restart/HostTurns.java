@@ -11,6 +11,7 @@ import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Decision.Hold;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -42,18 +43,21 @@ public record HostTurns(RestartRules rules, Readiness ready, Timing timing) {
         if (!hosts.concerns(command.machine())) {
             return Optional.empty();
         }
-        Refusal busy = command.restart()
-                ? new RestartCheck(rules, own, own.unit().member(command.machine()), minute).turnOfHost()
-                : null;
+        RestartCheck check = new RestartCheck(rules, own, own.unit().member(command.machine()), minute);
+        Refusal busy = command.restart() ? check.turnOfHost() : null;
         if (busy != null) {
             return Optional.of(busy.hold());
         }
         Map<Place, Message> rivals = new LinkedHashMap<>();
         hosts.hostsOf(command.machine()).forEach(carried -> rivals.put(carried.host(), HostText.IS_THE_HOST.of()));
         if (command.restart()) {
+            List<GroupCount> counts = check.counts();
             for (HostedMachines.Stake stake : hosts.stakes(command.machine())) {
                 Message why = HostText.SHARES_SERVICE.of(stake.service().name());
-                stake.hosts().forEach(host -> rivals.putIfAbsent(host, why));
+                stake.hosts().stream()
+                        .filter(host ->
+                                counts.stream().noneMatch(count -> count.hasRoomFor(stake.service(), host.machine())))
+                        .forEach(host -> rivals.putIfAbsent(host, why));
             }
             for (HostedMachines.OrderStake stake : hosts.orderStakes(command.machine())) {
                 stake.hosts().forEach(host -> rivals.putIfAbsent(host, HostText.SHARES_ORDER.of()));

@@ -9,6 +9,7 @@ import io.hotfleet.planner.cluster.Absence;
 import io.hotfleet.planner.cluster.Dependencies.Link;
 import io.hotfleet.planner.cluster.Relation;
 import io.hotfleet.planner.cluster.RestartException;
+import io.hotfleet.planner.cluster.Service;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.restart.Availability.Fact;
@@ -35,6 +36,11 @@ record Partner(
     /// Whether the restart relies on it to take over the clustered roles.
     boolean mustTakeRoles() {
         return !isTolerated(Absence.PAUSED);
+    }
+
+    /// Whether the restart of a machine takes it down.
+    boolean goesDownWith(int machine) {
+        return link.machine() == machine || rules.related().hosts().carries(machine, link.machine());
     }
 
     Refusal refusal(Fact fact) {
@@ -93,6 +99,21 @@ record Partner(
     public boolean isOutsideCluster() {
         int machine = affected.via().machine();
         return machine != 0 && units.apply(affected.via().unit()).node(machine).isOutsideCluster();
+    }
+
+    @Override
+    public boolean isUnavailable() {
+        // A host's guests may still serve. A guest that is off has an exception of its own.
+        Node own = units.apply(affected.via().unit()).node(affected.via().machine());
+        return !affected.isGuest()
+                && rules.related().hosts().guestsOf(restarting).isEmpty()
+                && (!own.online() || own.isOutsideCluster());
+    }
+
+    @Override
+    public boolean isGroupProposed() {
+        Service group = affected.limited();
+        return group != null && group.limits().isProposed();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.Dependencies.Link;
 import io.hotfleet.planner.cluster.HostedMachines;
+import io.hotfleet.planner.cluster.Relation;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
@@ -121,6 +122,13 @@ public final class RelatedMachines {
                 .link(member.number(), other.number())
                 .or(() -> dependencies.link(other.number(), member.number()))
                 .map(link -> WaitText.RESTARTS_TOGETHER.of(other.name(), link.why()));
+    }
+
+    /// The [#links] without the members of groups with limits, of which a restart needs only some.
+    List<Link> bindingLinks(Unit unit, Member member) {
+        List<Link> links = links(unit, member);
+        links.removeIf(link -> link.relation() == Relation.LIMITED_GROUP);
+        return links;
     }
 
     /// Those outside the machine's own unit.

@@ -13,6 +13,7 @@ import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.cluster.Relation;
 import io.hotfleet.planner.cluster.RestartException;
 import io.hotfleet.planner.cluster.Service;
+import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.restart.Availability.Fact;
 import io.hotfleet.planner.unit.UnitSnapshot;
@@ -20,7 +21,9 @@ import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// 1. List what the restart takes down: the machine, and the guests that stay on it. Each is [Affected] in some
 ///    services and orders.
 /// 2. Ask [Availability] about every other participant of each, and about a cluster's witness and pool.
-/// 3. Refuse for any absence that no [RestartException] covers.
+/// 3. Refuse for any absence that no [RestartException] covers. A group with limits refuses only for more of them than
+///    it can spare ([GroupCount]).
 /// 4. Refuse if the votes would not suffice although everybody is up. For a host, that is known beforehand: it is held.
 /// 5. Make a host wait for its own guests ([HostRules]).
 ///
@@ -50,6 +54,7 @@ final class RestartCheck {
     private final @Nullable Member member;
     private final int machine;
     private final long minute;
+    private @Nullable YoungerCommands younger;
 
     /// @param member null for a machine that is not registered, and takes turns with the nodes of the cluster
     RestartCheck(RestartRules rules, UnitSnapshot unit, @Nullable Member member, long minute) {
@@ -61,6 +66,13 @@ final class RestartCheck {
         this.member = member;
         this.machine = member == null ? 0 : member.number();
         this.minute = minute;
+    }
+
+    /// If the machine has a restart command already, the check then only decides whether that may stay open.
+    RestartCheck reviewing() {
+        Command open = unit.state().open();
+        younger = open != null && open.restart() && open.machine() == machine ? new YoungerCommands(rules, open) : null;
+        return this;
     }
 
     /// Null if the machine may restart.
@@ -78,6 +90,11 @@ final class RestartCheck {
             return found;
         }
         found = amongRelated(member);
+        for (Affected group : limitedGroups()) {
+            found = Refusal.graver(
+                    found,
+                    Refusal.graver(GroupCount.shortage(Objects.requireNonNull(group.limited())), inService(group)));
+        }
         Refusal peers = inOwnCluster(found != null && found.isTurn());
         // A node that was never seen is the first thing to put right.
         boolean peerIsUnknown = peers != null && peers.urgency() == Urgency.UNKNOWN;
@@ -113,7 +130,7 @@ final class RestartCheck {
                 && rules.neverSeen().isEmpty()
                 && related.dependencies().claimants(machine).isEmpty()
                 && related.dependencies().claimedNodes(machine).isEmpty();
-        Refusal busy = isPlain ? busyPartner() : null;
+        Refusal busy = isPlain ? busyLinkedPartner() : null;
         if (busy != null) {
             return busy;
         }
@@ -154,6 +171,9 @@ final class RestartCheck {
 
     /// Steps 2 and 3 for one service or order.
     private @Nullable Refusal inService(Affected affected) {
+        if (affected.limited() != null) {
+            return count(affected).refusal();
+        }
         Refusal found = firstAbsence(affected, absence -> true);
         if (found == null) {
             found = failedWitness(affected);
@@ -174,6 +194,44 @@ final class RestartCheck {
             }
         }
         return found;
+    }
+
+    private GroupCount count(Affected affected) {
+        Service group = Objects.requireNonNull(affected.limited());
+        GroupCount count = new GroupCount(
+                group, group.members().size() - affected.partners().size());
+        for (Link link : affected.partners()) {
+            Partner partner = partner(affected, link);
+            count.add(partner, gravestAbsence(partner));
+        }
+        return count;
+    }
+
+    private @Nullable Fact gravestAbsence(Partner partner) {
+        Link link = partner.link();
+        Fact found = null;
+        for (Fact fact : availability.of(unitOf(link.unit()), link.machine(), minute)) {
+            boolean isMoreUrgent = found == null
+                    || fact.absence().urgency().compareTo(found.absence().urgency()) < 0;
+            boolean givesWay = younger != null && younger.explain(link, fact.absence());
+            if (isMoreUrgent && !givesWay && !partner.isTolerated(fact.absence())) {
+                found = fact;
+            }
+        }
+        return found;
+    }
+
+    /// One for each group with limits from which the restart takes the machine itself or a guest.
+    List<GroupCount> counts() {
+        return Stream.concat(limitedGroups().stream(), guests().stream())
+                .filter(affected -> affected.limited() != null)
+                .map(this::count)
+                .toList();
+    }
+
+    /// Only those that have the machine itself as a member.
+    List<GroupCount> ownCounts() {
+        return limitedGroups().stream().map(this::count).toList();
     }
 
     private @Nullable Refusal failedWitness(Affected affected) {
@@ -233,15 +291,23 @@ final class RestartCheck {
         return null;
     }
 
-    /// The wait for a partner of the machine itself that has permission to restart; null if none has.
+    /// The wait for partners of the machine itself that have permission to restart; null if it is not kept waiting.
     @Nullable
     Refusal busyPartner() {
+        Refusal busy = busyLinkedPartner();
+        for (Affected group : busy == null ? limitedGroups() : List.<Affected>of()) {
+            busy = busy == null ? busyIn(group) : busy;
+        }
+        return busy;
+    }
+
+    private @Nullable Refusal busyLinkedPartner() {
         Link last = related.dependencies().link(machine, related.lastBusy).orElse(null);
         Refusal again = last == null || last.unit() == unit.unit().number() ? null : busyIn(own(List.of(last)));
         if (again != null || member == null) {
             return again;
         }
-        for (Link link : related.links(unit.unit(), member)) {
+        for (Link link : related.bindingLinks(unit.unit(), member)) {
             Refusal busy = busyIn(own(List.of(link)));
             if (busy != null) {
                 related.lastBusy = link.machine();
@@ -272,7 +338,11 @@ final class RestartCheck {
     }
 
     private @Nullable Refusal busyIn(Affected affected) {
-        return firstAbsence(affected, absence -> absence == Absence.RESTARTING);
+        if (affected.limited() == null) {
+            return firstAbsence(affected, absence -> absence == Absence.RESTARTING);
+        }
+        Refusal refusal = count(affected).refusal();
+        return refusal != null && refusal.isTurn() ? refusal : null;
     }
 
     /// See [RestartRules#reliedOn].
@@ -314,8 +384,13 @@ final class RestartCheck {
         List<Affected> all = new ArrayList<>(guests());
         if (member != null && related.concerns(machine)) {
             all.add(Affected.related(related, unit.unit(), member));
+            all.addAll(limitedGroups());
         }
         return all;
+    }
+
+    private List<Affected> limitedGroups() {
+        return member == null ? List.of() : Affected.limitedGroups(related, unit.unit(), member);
     }
 
     private List<Affected> guests() {

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.restart;
 
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
@@ -9,6 +10,7 @@ import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,13 +42,19 @@ public record RestartRules(
     ///
     /// @param member null for a machine that is not registered, and takes turns with the nodes of the cluster
     public @Nullable Obstacle refusal(UnitSnapshot unit, @Nullable Member member, long minute) {
-        Refusal refusal = judge(unit, member, minute);
+        Refusal refusal = isAlone(unit, member) ? null : new RestartCheck(this, unit, member, minute).refusal();
+        return refusal == null ? null : refusal.obstacle();
+    }
+
+    /// The same for a machine that may have its command already. See [YoungerCommands].
+    public @Nullable Obstacle objection(UnitSnapshot unit, Member member, long minute) {
+        Refusal refusal = review(unit, member, minute);
         return refusal == null ? null : refusal.obstacle();
     }
 
     /// The same, unless the machine only waits for its turn. That matters only once its window is open.
     public @Nullable Obstacle refusalBeyondTurn(UnitSnapshot unit, Member member, long minute) {
-        Refusal refusal = judge(unit, member, minute);
+        Refusal refusal = review(unit, member, minute);
         return refusal == null || refusal.isTurn() ? null : refusal.obstacle();
     }
 
@@ -55,9 +63,28 @@ public record RestartRules(
         return availability().hasReportedDanger(unit) ? refusalBeyondTurn(unit, member, minute) : null;
     }
 
-    private @Nullable Refusal judge(UnitSnapshot unit, @Nullable Member member, long minute) {
-        boolean isAlone = !unit.unit().cluster() && (member == null || !related.concerns(member.number()));
-        return isAlone ? null : new RestartCheck(this, unit, member, minute).refusal();
+    private @Nullable Refusal review(UnitSnapshot unit, Member member, long minute) {
+        return isAlone(unit, member)
+                ? null
+                : new RestartCheck(this, unit, member, minute).reviewing().refusal();
+    }
+
+    private boolean isAlone(UnitSnapshot unit, @Nullable Member member) {
+        return !unit.unit().cluster() && (member == null || !related.concerns(member.number()));
+    }
+
+    /// Why the limits of a group keep the machine from going down together with others; empty if they do not.
+    public Optional<Message> conflictOfLimits(UnitSnapshot unit, Member member, List<Member> others, long minute) {
+        return new RestartCheck(this, unit, member, minute)
+                .counts().stream()
+                        .flatMap(count -> count.conflictWith(others).stream())
+                        .findFirst();
+    }
+
+    /// Whether the machine's command or slot is within its time, or is still being carried out.
+    public boolean isAtWork(UnitSnapshot unit, int machine, long minute) {
+        Availability.Work work = availability().workOf(unit, machine);
+        return work != null && (minute < work.overdue() || work.isUnderWay());
     }
 
     /// What keeps work without a restart from beginning; null if nothing does.

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param nodes of each unit
 /// @param roles the clustered roles that a node moves, on average
-/// @param queue how many machines of its group share its batch and window, and therefore restart in turn
-/// @param group the size of that group; 0 without one
+/// @param queue how many turns the machines of its group take that share its batch and window
+/// @param group how many that whole group would take; 0 without one
 /// @param after the entries of the order for which it waits, and `before` those that wait for it
 /// @param machines of all its units
 @NullMarked
@@ -115,6 +115,12 @@ record Cohort(
         final Set<Integer> before = new HashSet<>();
     }
 
+    /// One machine goes first, and then as many at a time as the group can spare.
+    private static int turns(Dependencies.Group group, int machines) {
+        int atOnce = Math.max(1, group.spec().limits().spare(group.machines().size()));
+        return 1 + Math.ceilDiv(machines - 1, atOnce);
+    }
+
     private static Map<Integer, Relations> relations(Topology topology) {
         Map<Integer, Relations> byUnit = new HashMap<>();
         IntFunction<Relations> of = unit -> byUnit.computeIfAbsent(unit, absent -> new Relations());
@@ -127,8 +133,9 @@ record Cohort(
                     .values()
                     .forEach(queue -> queue.forEach(unit -> {
                         Relations own = of.apply(unit.number());
-                        own.queue = Math.max(own.queue, queue.size());
-                        own.group = Math.max(own.group, group.machines().size());
+                        own.queue = Math.max(own.queue, turns(group, queue.size()));
+                        own.group = Math.max(
+                                own.group, turns(group, group.machines().size()));
                     }));
         }
         IdentityHashMap<List<Integer>, Integer> entries = new IdentityHashMap<>();

@@ -236,11 +236,8 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
                 : new Granted(granted);
     }
 
-    private static Optional<Obstacle> conflict(SlotRules rules, SlotCandidate who, List<SlotCandidate> earlier) {
-        return earlier.stream()
-                .flatMap(other -> rules.conflict(who, other).stream())
-                .findFirst()
-                .map(reason -> new Obstacle(WaitCode.RELATED_MACHINE, reason));
+    private Optional<Obstacle> conflict(SlotRules rules, SlotCandidate who, List<SlotCandidate> earlier) {
+        return rules.conflict(who, earlier, span.start()).map(reason -> new Obstacle(WaitCode.RELATED_MACHINE, reason));
     }
 
     /// A machine's slot passes to another holder only when its time is over.

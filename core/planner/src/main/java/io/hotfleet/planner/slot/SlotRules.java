@@ -199,8 +199,20 @@ record SlotRules(
                 : Optional.empty();
     }
 
-    /// Why two machines of the fleet in one request may not go down together; empty if they may.
-    Optional<Message> conflict(SlotCandidate who, SlotCandidate other) {
+    /// Why a machine of the fleet may not go down together with earlier ones of its request; empty if it may.
+    Optional<Message> conflict(SlotCandidate who, List<SlotCandidate> earlier, long minute) {
+        if (earlier.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Member> others = earlier.stream().map(SlotCandidate::member).toList();
+        return earlier.stream()
+                .flatMap(other -> conflict(who, other).stream())
+                .findFirst()
+                .or(() ->
+                        restartRules().conflictOfLimits(units.get(who.unit().number()), who.member(), others, minute));
+    }
+
+    private Optional<Message> conflict(SlotCandidate who, SlotCandidate other) {
         return related().conflict(who.member(), other.member()).or(() -> restartRules()
                 .hosts()
                 .conflict(who.member(), other.member())

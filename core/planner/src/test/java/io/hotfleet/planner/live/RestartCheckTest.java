@@ -84,7 +84,9 @@ class RestartCheckTest {
         A_FORGOTTEN_CONTROLLER_IS_IGNORED_WHILE_A_THIRD_IS_UP,
         THE_FIRST_IN_AN_ORDER_DOES_NOT_NEED_THE_LATER_ONE,
         AN_ABSENT_SIDE_OF_AN_ORDER_HOLDS_NO_HOST,
-        A_CLAIMANT_HOLDS_THE_NODES_ONLY_DURING_ITS_TURN;
+        A_CLAIMANT_HOLDS_THE_NODES_ONLY_DURING_ITS_TURN,
+        A_FARM_SPARES_AS_MANY_MEMBERS_AS_ITS_LIMITS_ALLOW,
+        A_PROPOSED_GROUP_IGNORES_A_MEMBER_THAT_WAS_NEVER_SEEN;
 
         boolean covers(Question question, String name) {
             State state = question.of(name);
@@ -128,6 +130,12 @@ class RestartCheckTest {
                             && name.equals(PARTNER)
                             && (!question.isRestartingAsExpected(name) || isStoppedClaimant(question))
                             && state != State.WITHDRAWN;
+                case A_FARM_SPARES_AS_MANY_MEMBERS_AS_ITS_LIMITS_ALLOW ->
+                    layout == Layout.FARM && isUp(question, name.equals(THIRD) ? PARTNER : THIRD);
+                case A_PROPOSED_GROUP_IGNORES_A_MEMBER_THAT_WAS_NEVER_SEEN ->
+                    layout == Layout.PROPOSED_PAIR
+                            && state == State.NEVER_SEEN
+                            && (itsHost == State.UP || itsHost == State.NEVER_SEEN);
             };
         }
 
@@ -308,11 +316,13 @@ class RestartCheckTest {
                 states.put(PARTNER, without(OF_SERVERS, State.SILENT, State.NEVER_SEEN));
                 states.put(OTHER_HOST, without(OF_HOSTS, State.SILENT, State.NEVER_SEEN));
             }
+            case FARM, TWO_OF_THREE ->
+                states.put(THIRD, EnumSet.of(State.UP, State.RESTARTING, State.DOWN, State.NEVER_SEEN));
             case CONTROLLERS ->
                 states.put(
                         THIRD,
                         EnumSet.of(State.UP, State.RESTARTING, State.DOWN, State.DOWN_FOR_A_DAY, State.NEVER_SEEN));
-            case WITNESS_HOST, PARTNER_COMES_FIRST, PARTNER_COMES_LATER -> {}
+            case WITNESS_HOST, PARTNER_COMES_FIRST, PARTNER_COMES_LATER, PROPOSED_PAIR -> {}
         }
         return states;
     }

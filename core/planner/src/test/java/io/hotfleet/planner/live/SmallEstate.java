@@ -1,5 +1,6 @@
 package io.hotfleet.planner.live;
 
+import io.hotfleet.domain.cluster.LimitsBody;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
@@ -51,7 +52,12 @@ final class SmallEstate extends HostStory {
         /// The guest claims the declared cluster of the partner and the third machine.
         GUEST_CLAIMS,
         /// The partner claims the declared cluster of the guest and the third machine.
-        PARTNER_CLAIMS;
+        PARTNER_CLAIMS,
+        /// The guest, the partner and the third machine are a group with `maxUnavailable: 2`.
+        FARM,
+        /// The same with `minAvailable: 2`, which is the stricter limit.
+        TWO_OF_THREE,
+        PROPOSED_PAIR;
 
         boolean isReported() {
             return this == REPORTED_GROUP || this == GROUP_WITHOUT_HEARTBEATS;
@@ -139,6 +145,9 @@ final class SmallEstate extends HostStory {
                 add(null, GUEST, PARTNER);
                 fleet.register(new MachineGroup("web", MachineGroup.Kind.GENERAL, List.of(GUEST, PARTNER)));
             }
+            case FARM -> limit(new LimitsBody(2, null, null), GUEST, PARTNER, THIRD);
+            case TWO_OF_THREE -> limit(new LimitsBody(2, 2, null), GUEST, PARTNER, THIRD);
+            case PROPOSED_PAIR -> limit(new LimitsBody("50%", null, true), GUEST, PARTNER);
             case CONTROLLERS -> {
                 roles = List.of("domain-controller");
                 add(null, GUEST, PARTNER, THIRD);
@@ -175,6 +184,11 @@ final class SmallEstate extends HostStory {
     private void declare(String witnessHost, Quorum.Mode mode, String... nodes) {
         fleet.register(new ClusterSpec(CLUSTER, true, null, null, List.of(nodes), List.of(), witnessHost, mode));
         add(CLUSTER, nodes);
+    }
+
+    private void limit(LimitsBody limits, String... members) {
+        add(null, members);
+        fleet.register(new MachineGroup("web", MachineGroup.Kind.GENERAL, List.of(members), limits.limits()));
     }
 
     private void claim(String... machines) {

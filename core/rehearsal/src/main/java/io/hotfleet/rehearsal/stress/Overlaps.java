@@ -104,7 +104,7 @@ final class Overlaps {
         int second = topology.find(other).orElseThrow().number();
         HostedMachines hosts = topology.dependencies().hosts();
         return topology.unitNumberOf(first) == topology.unitNumberOf(second)
-                || topology.dependencies().link(first, second).isPresent()
+                || topology.dependencies().takeTurns(first, second)
                 || hosts.carries(first, second)
                 || hosts.carries(second, first)
                 || hosts.sharedService(first, second).isPresent();
