@@ -110,6 +110,11 @@ class ClusterSafetyTest {
             neverTogether: [[web-1, web-2]]                       | a group such as {name: dcs
             neverTogether: [{name: g, machines: [web-1, a]}]      | "a" matches a.x.example and a.y.example
             neverTogether: [{name: g, machines: "web-[1-2]"}, {name: G, machines: "web-[1-2]"}] | neverTogether[1] repeats the name "G"
+            neverTogether: [{name: g, machines: "web-[1-2]", maxUnavailable: half}] | neverTogether[0].maxUnavailable "half" is not accepted
+            neverTogether: [{name: g, machines: "web-[1-2]", minAvailable: 101%}]   | a number of members such as 2, or a share such as 25%
+            neverTogether: [{name: g, machines: "web-[1-2]", maxUnavailable: 0}]    | maxUnavailable must be at least 1
+            neverTogether: [{name: g, machines: "web-[1-2]", minAvailable: 51%}]    | minAvailable is 51%, so none of the 2 members could ever restart; use at most 1
+            neverTogether: [{name: g, kind: domain-controllers, machines: "web-[1-2]", maxUnavailable: 2}] | maxUnavailable applies only to a group of the kind general
             clusters: [{name: c, nodes: 2, witnessHost: C-2}]     | witnessHost "C-2" is part of the cluster c itself
             clusters: [{name: c, nodes: 2, witnessHost: c}]       | witnessHost "c" is part of the cluster c itself
             clusters: [{name: c, nodes: 2, witness: cloud, witnessHost: web-1}] | clusters[0].witnessHost applies only to a file-share witness

@@ -12,6 +12,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,46 @@ class RepeatedApplyTest {
         assertThat(cluster.path("witnessHost").asText()).isEqualTo("fs");
         assertThat(cluster.path("dynamicQuorum").asBoolean(true)).isFalse();
         assertThat(Api.get(path + "/groups").at("/items/0/machines")).hasSize(3);
+    }
+
+    @Test
+    void omittedLimitsOfAGroupStayUnlessTheyArePruned() {
+        String plain = PLAIN.replace("[web-1, web-2]", "['web-[1-4]']")
+                + "neverTogether: [{name: web, machines: 'web-[1-4]'}]";
+        String limited =
+                plain.replace("{name: web,", "{name: web, maxUnavailable: 50%, minAvailable: 2, proposed: true,");
+        apply(limited);
+        assertThat(apply(limited).changed()).isFalse();
+        assertThat(apply(plain).changed()).isFalse();
+        assertThat(Api.get(path + "/groups").at("/items/0").toString())
+                .endsWith("\"maxUnavailable\":\"50%\",\"minAvailable\":2,\"proposed\":true}");
+
+        assertThat(text(prune(plain)))
+                .contains("maxUnavailable 50% -> 1", "minAvailable 2 -> 0", "proposed true -> false");
+        assertThat(Api.get(path + "/groups").at("/items/0").has("minAvailable")).isFalse();
+    }
+
+    @Test
+    void aRequestChangesOnlyTheLimitsThatItStates() {
+        apply(PLAIN.replace("[web-1, web-2]", "['web-[1-3]']")
+                + "neverTogether: [{name: web, machines: 'web-[1-3]', minAvailable: 2, proposed: true}]");
+        List<String> members = List.of("web-1", "web-2", "web-3");
+
+        Api.put(
+                path + "/groups",
+                List.of(Map.of(
+                        "group", "web", "machines", members, "proposed", false, "initial", Map.of("minAvailable", 1))));
+
+        assertThat(Api.get(path + "/groups").at("/items/0").toString()).endsWith("],\"minAvailable\":2}");
+        assertThat(Api.put(path + "/groups", List.of(Map.of("group", "web", "machines", members.subList(0, 2))))
+                        .status())
+                .as("too few members for the stored minimum")
+                .isEqualTo(400);
+        assertThat(Api.put(
+                                path + "/groups",
+                                List.of(Map.of("group", "web", "machines", members, "maxUnavailable", 1.5)))
+                        .status())
+                .isEqualTo(400);
     }
 
     @Test
