@@ -208,6 +208,7 @@ final class LiveDecisions {
         wakeLostRestarts();
         wakeAgain(hostsOutOfTurn());
         wakeAgain(lostCommand);
+        new MachineReview(in, rollouts, units).noteNewTrouble(holds);
         write();
         forgetWithdrawn(swept);
         return new RoundResult(commands, withdrawn, missed(asleep), more);

@@ -259,6 +259,36 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         return next;
     }
 
+    /// Moves the units that have just got stuck on to this minute, from which their trouble counts. Otherwise they
+    /// would at once have missed a window in which nothing was wrong with them.
+    ///
+    /// @param found the obstacles of this round, before they are stored
+    void noteNewTrouble(Map<Integer, @Nullable Obstacle> found) {
+        if (!in.policy().hasAutoGate()) {
+            return;
+        }
+        List<Integer> stuck = found.keySet().stream()
+                .filter(unit -> isStuck(found.get(unit)) && !goesAhead(unit))
+                .sorted()
+                .toList();
+        Map<Integer, Obstacle> before =
+                stuck.isEmpty() ? Map.of() : in.state().restraints().held(stuck).get();
+        for (int number : stuck) {
+            if (!isStuck(before.get(number))) {
+                UnitSnapshot unit = units.unit(number);
+                units.put(unit.with(unit.state().moved(in.minute()))
+                        .due(unit.state().due()));
+            }
+        }
+    }
+
+    /// The trouble of a stand-in shows only when it is appointed, but is usually older, and another can take its place.
+    private boolean goesAhead(int unit) {
+        List<Member> members = in.topology().unit(unit).members();
+        return gates.rollouts().stream().anyMatch(rollout -> members.stream()
+                .anyMatch(member -> rollout.clearance().ahead().contains(member.number())));
+    }
+
     private static boolean isStuck(@Nullable Obstacle held) {
         return held != null
                 && (held.code().isOwnTrouble() || held.code() == WaitCode.NODE_REPORT)

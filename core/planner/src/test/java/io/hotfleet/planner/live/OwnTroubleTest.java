@@ -504,4 +504,25 @@ class OwnTroubleTest extends FleetStory {
         assertThat(names("late", 3)).allMatch(name -> BASELINE.equals(node(name).kb()));
         assertThat(node("app-1").kb()).isEqualTo(OLD);
     }
+
+    @Test
+    void troubleThatHasJustBegunHasCostNoWindow() {
+        inJanuary();
+        window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
+        create(AUTO, TESTED);
+        group("test", 2);
+        servers("s", 1);
+        settle(DAY);
+        switchOff("test-2");
+        steer(JANUARY).expedite(new Urgency(0, 1_440, false));
+        settle();
+
+        fleet.context().state().restraints().wakeAll(fleet.minute());
+        settle();
+        assertThat(obstacle("test-1")).isEqualTo("NODE_DOWN");
+        assertThat(node("test-1").marks().has(Mark.Kind.MISSED_WINDOW)).isFalse();
+
+        settle(SOAK);
+        assertThat(node("test-1").marks().has(Mark.Kind.MISSED_WINDOW)).isTrue();
+    }
 }
