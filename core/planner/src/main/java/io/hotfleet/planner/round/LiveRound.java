@@ -114,7 +114,7 @@ final class LiveRound {
         boolean others = in.policy().installsOtherUpdates();
         boolean woken = others
                 && memory.trials()
-                        .update(new UnitReader(in, rollouts), memory.counts().generation(), units);
+                        .update(new UnitReader(in, rollouts), memory.counts().generation(), units, due.more());
         boolean identified = identifyBuilds();
         new RequestEndings(in, units).settle();
         boolean more = memory.pilots().areOutdated(in, identified || woken ? units.snapshots() : due.units())

@@ -70,7 +70,8 @@ final class OtherTrials {
     /// Brings the trials up to date, and adds the units that this wakes to the round. Returns whether there were any.
     ///
     /// @param now see [RolloutCounts#generation]
-    boolean update(UnitReader reader, int now, WorkingSet units) {
+    /// @param hasBacklog whether due units did not fit into the round
+    boolean update(UnitReader reader, int now, WorkingSet units, boolean hasBacklog) {
         wokenAndCommanded = false;
         boolean anew = now != generation;
         if (anew) {
@@ -88,20 +89,13 @@ final class OtherTrials {
                 changed.set(unit.unit().number());
             }
         }
-        int[] numbers = changed.stream().toArray();
-        changed.clear();
         Set<OtherTrial> touched = new HashSet<>();
-        for (int from = 0; from < numbers.length; from += WorkingSet.UNITS_MAX) {
-            for (UnitReader.Facts unit :
-                    reader.read(Arrays.stream(numbers, from, Math.min(numbers.length, from + WorkingSet.UNITS_MAX)))) {
-                count(reader, unit, touched);
-                if (anew
-                        && unit.snapshot().nodes().stream()
-                                .anyMatch(
-                                        node -> !node.marks().others().missing().isEmpty())) {
-                    woken.set(unit.snapshot().unit().number());
-                }
-            }
+        int known = trials.size();
+        countChanged(reader, anew, touched);
+        if (hasBacklog && !anew && trials.size() > known) {
+            // The pilots that were offered the same new update may be among the units that did not fit.
+            changed.set(1, reader.in().topology().lastUnit() + 1);
+            countChanged(reader, false, touched);
         }
         moved.clear();
         touched.forEach(this::summarize);
@@ -114,6 +108,24 @@ final class OtherTrials {
         next.forEach(woken::clear);
         units.prefetch(next.stream().filter(reader.in().topology()::hasUnit).toList());
         return !next.isEmpty();
+    }
+
+    /// @param wakes whether to wake those that lack an update
+    private void countChanged(UnitReader reader, boolean wakes, Set<OtherTrial> touched) {
+        int[] numbers = changed.stream().toArray();
+        changed.clear();
+        for (int from = 0; from < numbers.length; from += WorkingSet.UNITS_MAX) {
+            for (UnitReader.Facts unit :
+                    reader.read(Arrays.stream(numbers, from, Math.min(numbers.length, from + WorkingSet.UNITS_MAX)))) {
+                count(reader, unit, touched);
+                if (wakes
+                        && unit.snapshot().nodes().stream()
+                                .anyMatch(
+                                        node -> !node.marks().others().missing().isEmpty())) {
+                    woken.set(unit.snapshot().unit().number());
+                }
+            }
+        }
     }
 
     private static boolean isTrying(UnitSnapshot unit) {

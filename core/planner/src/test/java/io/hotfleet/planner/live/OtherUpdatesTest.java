@@ -483,6 +483,22 @@ class OtherUpdatesTest extends FleetStory {
         assertThat(open()).contains("s-2 " + BASELINE + "+" + NET + " restart");
     }
 
+    @Test
+    void aPilotThatDoesNotFitIntoTheRoundStillGetsANewUpdateFirst() {
+        create(INSTALL, "'rings': [{'name': 'test', 'machines': ['test-*']}, {'name': 'broad', 'sharePercent': 100}]");
+        servers("s", 1);
+        servers("test", 1);
+        work();
+        fleet.limitRounds(1);
+
+        offer("s-1");
+        offer("test-1");
+        settle();
+        settle();
+
+        assertThat(open()).containsExactly("test-1" + OWN);
+    }
+
     private void start(int servers, String... settings) {
         create(settings);
         servers("s", servers);
