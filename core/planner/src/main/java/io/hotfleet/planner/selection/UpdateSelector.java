@@ -245,7 +245,8 @@ public record UpdateSelector(
                 ? Minutes.NEVER
                 : node.marks()
                         .kbs(Mark.Kind.SUCCESSOR)
-                        .flatMap(kb -> plan.offerOf(member.product(), kb).stream())
+                        .flatMap(kb ->
+                                plan.offerOf(member.product(), kb).map(offer -> ringGate.part(offer, kb)).stream())
                         .filter(offer -> ringGate.opens(offer, ring, member) > minute)
                         .mapToLong(offer -> ringGate.overtakesFrom(offer, node.machine()))
                         .filter(from -> from > minute)

@@ -3,11 +3,13 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -138,6 +140,27 @@ class SupersededTest extends FleetStory {
         fleet.remove(number(ring(0).getFirst()));
         settle();
         assertThat(open()).containsExactly(ring(0).getFirst() + " " + FIX);
+    }
+
+    @Test
+    void aSuccessorWithARolloutOfItsOwnOvertakesItsRingInTime() {
+        create("'rings': [{'sharePercent': 30}, {'sharePercent': 60}, {'sharePercent': 100}]");
+        servers("web", 3);
+        String late = ring(2).getFirst();
+        workWithout(SOAK, machine -> {}, late);
+        hold(ring(1).getFirst());
+        releaseMarch();
+        settle(Duration.between(now, Instant.parse("2025-04-03T12:00:00Z")));
+        steer(MARCH).undo();
+        new CumulativeSteering(steer(MARCH)).choose(List.of(), null);
+        offers(late, MARCH_CUMULATIVE, MARCH_HOTPATCH);
+        assertThat(work()).containsExactly(ring(0).getFirst() + " " + MARCH_CUMULATIVE + " restart");
+        settle(SOAK);
+        assertThat(open()).isEmpty();
+
+        settle(Duration.between(now, Instant.parse("2025-04-08T16:00:00Z")));
+
+        assertThat(open()).containsExactly(late + " " + MARCH_CUMULATIVE + " restart");
     }
 
     private void offers(String machine, String... kbs) {
