@@ -141,9 +141,11 @@ public record MachineDecisions(LiveContext in, UnitReader reader, Rollout rollou
     }
 
     boolean offer(List<Member> members) {
+        // A cumulative update with a rollout of its own keeps its evidence until that rollout offers it.
         List<String> kbs = rollout.offer(reader.plan()).stream()
-                .flatMap(offer -> offer.rows().stream())
-                .map(row -> row.release().kb())
+                .flatMap(offer -> offer.rows().stream()
+                        .map(row -> row.release().kb())
+                        .filter(kb -> reader.gates().covers(offer, kb)))
                 .toList();
         Set<Integer> spared = Set.copyOf(among(members, UnitProgress::isSparedAfterUndo));
         Set<Integer> failed = Set.copyOf(among(members, (unit, member) -> isFailure(unit.stage(member))));

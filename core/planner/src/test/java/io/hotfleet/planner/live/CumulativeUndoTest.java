@@ -197,6 +197,24 @@ class CumulativeUndoTest extends FleetStory {
         assertThat(Problems.of(fleet.context())).isEmpty();
     }
 
+    @Test
+    void anOfferOfTheHotpatchLeavesTheEvidenceAgainstTheUndoneUpdate() {
+        create();
+        servers("web", 2);
+        notEligible("web-1");
+        work();
+        removeByHand("web-1");
+        settle();
+        String undone = steer(FEBRUARY).undo(CUMULATIVE).key().id().value();
+        settle();
+        assertThat(counts(undone).unhealthy()).isOne();
+
+        steer(FEBRUARY).offer(List.of("web-1"));
+        settle();
+
+        assertThat(counts(undone).unhealthy()).isOne();
+    }
+
     private void undoFebruary() {
         create();
         servers("web", 2);

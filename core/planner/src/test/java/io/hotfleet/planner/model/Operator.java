@@ -286,7 +286,7 @@ record Operator(World world) {
                     machine.lost = null;
                     world.malfunctions.offeredAgain(machine);
                     machine.skipped.remove(world.vendor.newest(ofRollout).orElseThrow().skippedAs);
-                    machine.removedByHand.removeIf(ofRollout.or(update -> update.skippedAs.equals(rollout)));
+                    machine.removedByHand.removeIf(ofRollout);
                     excuse(machine, rollout);
                 });
         }
