@@ -52,6 +52,12 @@ public record ReportedVm(
         return unlistedMs == 0;
     }
 
+    /// Whether it can stand for a machine of the fleet. A running one that its host no longer lists is remembered only
+    /// while that host's restart may hide it.
+    public boolean mayBeGuest() {
+        return (listed() || running) && !dismissed && !copy;
+    }
+
     /// Only what its host has stated.
     public ReportedVm asEntry() {
         return new ReportedVm(name, computerName, hardwareId, running, clustered, staysOff);

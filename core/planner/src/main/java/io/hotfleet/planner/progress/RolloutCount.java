@@ -50,6 +50,7 @@ public final class RolloutCount {
     private final BitSet owing = new BitSet();
     private final BitSet trying = new BitSet();
     private final BitSet suspected = new BitSet();
+    private final BitSet startingGuests = new BitSet();
     private final BitSet unusual = new BitSet();
     private final TraitCount traits = new TraitCount();
     private final Map<Ring, Ring> shared = new HashMap<>();
@@ -145,6 +146,7 @@ public final class RolloutCount {
             boolean isHeld = now.heldUnits() > 0 && unit.held().orElseThrow().code() == WaitCode.SUSPECTED_UPDATE;
             suspected.set(state.unit(), isHeld || unit.hidesSuspicion());
             owing.set(state.unit(), unit.owesOthers());
+            startingGuests.set(state.unit(), unit.awaitsGuestsOfTrial());
             batches.put(unit, before, now);
         }
         batches.putHotpatches(unit, now);
@@ -257,12 +259,18 @@ public final class RolloutCount {
             batches.remove(unit, batch, before);
             installTimes.remove(unit, before.ring());
             tallies[unit] = null;
+            startingGuests.clear(unit);
             noteSuspects(unit, List.of());
         }
     }
 
     public boolean owesOthers() {
         return !owing.isEmpty();
+    }
+
+    /// Whether it is still unknown if the virtual machines start on a host that tries the update for later rings.
+    public boolean awaitsGuests() {
+        return !startingGuests.isEmpty();
     }
 
     public TraitCount traits() {

@@ -7,6 +7,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.decision.Health;
+import io.hotfleet.planner.machine.AwaitedGuests;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.ComponentPatches;
 import io.hotfleet.planner.machine.Mark;
@@ -201,6 +202,28 @@ public record UnitProgress(
                         facts.restraints().holdsOn(unit(), member, reader.in().policy()).stream(),
                         needsRestart(member) ? reader.holdsOnGuests(facts, member) : Stream.empty()))
                 .anyMatch(hold -> !hold.letRingsContinue());
+    }
+
+    /// Whether a host before production, or one that stands in, has restarted with the update, and its virtual
+    /// machines may yet count against that. A host that is down or has further work gets no verdict soon.
+    boolean awaitsGuestsOfTrial() {
+        if (!facts.snapshot().hasMarks()) {
+            return false;
+        }
+        Command open = facts.snapshot().state().open();
+        for (Node node : facts.snapshot().nodes()) {
+            AwaitedGuests guests = node.marks().first(AwaitedGuests.class);
+            if (guests == null || guests.kb() == null || !isOffered(guests.kb())) {
+                continue;
+            }
+            boolean isTrial = unit().ring() < reader.in().policy().productionRing()
+                    || rollout.clearance().ahead().contains(node.machine());
+            boolean isAtRest = node.online() && (open == null || open.machine() != node.machine());
+            if (isTrial && isAtRest && guests.pending().isHalfOrMore()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Whether the machine's next step towards the rollout's update is a restart.

@@ -73,8 +73,10 @@ public record ReportedGuests(FleetTransaction in) {
     /// @param confirms whether the running ones count as newly listed
     private List<ReportedVm> merged(RegisteredMachine host, List<ReportedVm> listed, boolean confirms) {
         long listedMs = in.real().toEpochMilli();
+        Set<ReportedVm> notBack = Set.copyOf(notBack(host));
         List<ReportedVm> remembered = host.hardware().vms().stream()
-                .filter(vm -> vm.listed() || listedMs - vm.unlistedMs() < OMISSION_MAX.toMillis())
+                .filter(vm ->
+                        vm.listed() || notBack.contains(vm) || listedMs - vm.unlistedMs() < OMISSION_MAX.toMillis())
                 .toList();
         Map<String, List<ReportedVm>> unmatched = remembered.stream()
                 .collect(Collectors.groupingBy(ReportedVm::name, Collectors.toCollection(ArrayList::new)));
@@ -89,11 +91,10 @@ public record ReportedGuests(FleetTransaction in) {
             ReportedVm merged = earlier.map(vm::after).orElse(vm);
             now.add(confirms && merged.running() ? merged.listedAt(listedMs) : merged);
         }
-        Set<ReportedVm> notBack = Set.copyOf(notBack(host));
         for (ReportedVm vm : remembered) {
             boolean isKept = notBack.contains(vm) || vm.dismissed() || (!vm.running() && !vm.clustered());
             if (isKept && listed.stream().noneMatch(vm::isSameAs) && now.size() < 2 * ReportedVm.PER_HOST_MAX) {
-                now.add(notBack.contains(vm) ? vm : vm.omittedAt(listedMs));
+                now.add(notBack.contains(vm) && !vm.running() ? vm : vm.omittedAt(listedMs));
             }
         }
         return now;

@@ -137,6 +137,7 @@ record PilotWaits(
         return rollout.clearance().soaked().containsKey(trait)
                 || (upToDate
                         && ends <= reader.minute()
+                        && !counts.of(rollout).awaitsGuests()
                         && new HealthGate(reader.in()).admitsMore(rollout, ends)
                         && reader.hasSeenAll(rollout));
     }

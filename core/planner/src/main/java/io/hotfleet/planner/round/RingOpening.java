@@ -22,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
 /// - The soak has ended, and the rollout is not halted.
 /// - Failures and harm are within their limits.
 /// - A health verdict has covered the soak ([HealthGate]).
+/// - No host that tries the update awaits the verdict on its virtual machines.
 /// - The units have learned of all reports, and every machine of the open rings that counts as up has a heartbeat.
 ///
 /// [LateRings] can replace the first condition. The ring that is passed then goes on opening its batches.
@@ -113,6 +114,7 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
                 && new HarmLimits(in.policy(), rollout, in.minute())
                         .exceeded(counts.of(rollout).progress())
                         .isEmpty()
+                && !counts.of(rollout).awaitsGuests()
                 && new HealthGate(in).admitsMore(rollout, soakEnds)
                 && reader.hasSeenAll(rollout);
     }

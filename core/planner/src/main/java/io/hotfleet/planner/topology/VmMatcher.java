@@ -67,7 +67,7 @@ final class VmMatcher {
         List<Match> matches = new ArrayList<>();
         vmsOfHost.forEach((host, vms) -> {
             for (ReportedVm vm : vms) {
-                if (vm.listed() && !vm.dismissed() && !vm.copy()) {
+                if (vm.mayBeGuest()) {
                     String id = idOf(vm);
                     identify(vm, byId.getOrDefault(id, List.of()), cloned.contains(id), machines)
                             .forEach(guest -> matches.add(new Match(guest, machines.place(host), vm)));

@@ -294,12 +294,53 @@ class GuestsThatStayOffTest extends HostStory {
                 .anyMatch(entry -> entry.name().equals("hv-2"));
     }
 
+    @Test
+    void aGuestThatLeavesDuringItsHostsSlotAndFailsElsewhereDoesNotCount() {
+        createPilot();
+        lists("hv-1", "app-1");
+        settle();
+        assertThat(slot("hv-1", "agent")).isEqualTo("GRANTED");
+        settle();
+        restartPilot(List.of(), List.of());
+        switchOff("app-1");
+        settle(HALF_AN_HOUR);
+
+        assertThat(malfunctions()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aShortSoakEndsOnlyWithTheVerdict(boolean haveStarted) {
+        createPilotWithoutSoak();
+        restartPilot(List.of(running("a")), List.of(haveStarted ? running("a") : stopped("a")));
+        settle(Duration.ofMinutes(29));
+        assertThat(status(JANUARY)).isEqualTo("RUNNING SOAK");
+        assertThat(open()).isEmpty();
+
+        settle(Duration.ofMinutes(1));
+        assertThat(open()).isEqualTo(haveStarted ? List.of(SECOND_HOST) : List.of());
+    }
+
+    @Test
+    void guestsThatSendHeartbeatsAgainEndTheWaitAtOnce() {
+        createPilotWithoutSoak();
+        restartPilot(List.of(running("app-1")), List.of(running("app-1")));
+        settle();
+
+        assertThat(open()).containsExactly(SECOND_HOST);
+    }
+
     private void createPilot(String... settings) {
         inJanuary();
         create(Stream.concat(Stream.of(AUTO, PILOT), Stream.of(settings)).toArray(String[]::new));
         servers("hv", 2);
         installed = BASELINE;
         servers("app", 2);
+    }
+
+    private void createPilotWithoutSoak() {
+        createPilot();
+        fleet.setPolicy(policy(AUTO, PILOT.replace("120", "0")));
     }
 
     private void createMalfunction() {

@@ -40,6 +40,7 @@ final class Coverage {
         SLOW_GUEST(0, 50),
         IGNORED_COPY(0, 50),
         GUESTS_STAY_OFF(0, 50),
+        RING_AWAITS_GUESTS(0, 200),
         GUESTS_OFF_FOR_OTHER_REASONS(0, 20),
         NO_ALARM(0, 1);
 

@@ -24,6 +24,7 @@ final class GuestStartOracle {
 
     private final HostWorld world;
     private final Map<Server, Restart> restarts = new LinkedHashMap<>();
+    private boolean isBeyondPilots;
 
     /// A host's last restart with an update.
     private static final class Restart {
@@ -95,6 +96,7 @@ final class GuestStartOracle {
 
     void afterRound() {
         restarts.forEach(this::observe);
+        checkNextRing();
         boolean isDue = world.estate.hosts.stream().anyMatch(this::counts);
         if (!isDue && !world.looksAtProblems()) {
             return;
@@ -114,6 +116,23 @@ final class GuestStartOracle {
                 check(!shown.contains(host.name), "the malfunction ends when the guests run", host);
             }
         }
+    }
+
+    /// The pilots' soak is shorter than the time that their guests have to start.
+    private void checkNextRing() {
+        if (isBeyondPilots || world.policy.lastPilotRing() < 0) {
+            return;
+        }
+        isBeyondPilots = world.rollouts().stream().anyMatch(one -> one.rings().open() > 1);
+        restarts.forEach((host, restart) -> {
+            if (restart.isCertain
+                    && host.up
+                    && host.job == null
+                    && world.ringOf(host).equals("pilot")) {
+                world.coverage.judged(Coverage.Rule.RING_AWAITS_GUESTS);
+                check(!isBeyondPilots, "the next ring waits for the verdict on a pilot's guests", host);
+            }
+        });
     }
 
     /// Without heartbeats, only the host's next list shows that a guest runs again.
