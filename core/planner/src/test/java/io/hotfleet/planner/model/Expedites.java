@@ -164,6 +164,20 @@ final class Expedites {
                 && !world.schedules.isFrozen(pilot, world.now, freeze -> isExcepted(update.rollout, freeze));
     }
 
+    /// Whether a hotpatch that passes a freeze goes ahead of a machine whose restart may not. If that machine is a
+    /// pilot, the hotpatch needs a pilot of its own.
+    boolean sparesRestart(Machine machine, Update hotpatch) {
+        Predicate<Machine> takesHotpatch = one -> one.canInstall(hotpatch) || one.had.containsKey(hotpatch);
+        return hotpatch.isHotpatch()
+                && exceptions.containsKey(hotpatch.rollout)
+                && restartsUntil.get(hotpatch.rollout) <= world.now
+                && machine.lacks(hotpatch)
+                && !machine.canInstall(hotpatch)
+                && world.schedules.isFrozenUpTo(machine.ring, freeze -> isExcepted(hotpatch.rollout, freeze))
+                && (!world.triesForOthers(machine)
+                        || world.machines.stream().filter(world::triesForOthers).anyMatch(takesHotpatch));
+    }
+
     /// Another tool may install the cumulative update. A hotpatch that has passed a freeze was no trial of that.
     void checkSlot(Machine machine, Update update) {
         if (!everPassing.contains(update.rollout)

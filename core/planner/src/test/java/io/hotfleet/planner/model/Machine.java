@@ -199,6 +199,8 @@ final class Machine {
 
     /// Whether anything has happened to it that can excuse it from trying an update before later rings get it.
     final Excuse irregular = new Excuse();
+    /// Whether it could not take a hotpatch.
+    final Excuse ineligible = new Excuse();
     /// Whether its update source has offered a later update than its command's.
     final Excuse superseded = new Excuse();
 

@@ -32,10 +32,7 @@ record ProtectionOracle(World world) {
         boolean hasLaterFix = world.vendor.newest().isOutOfBand();
         Map<Integer, Exposure> exposures = world.fleet.with(in -> Exposures.of(in)
                 .byMachine(world.machines.stream().map(one -> one.number).toList()));
-        Set<String> expedited = world.fleet.with(
-                in -> MissingFix.of(in, YearMonth.from(month.date).toString())
-                        .machines()
-                        .keySet());
+        Set<String> expedited = lackingMonthOf(month);
         Set<String> done = shownAsDone();
         Map<String, Set<String>> services = isCurrent ? world.fleet.shownAsProtected() : Map.of();
         for (Machine machine : world.machines) {
@@ -52,7 +49,12 @@ record ProtectionOracle(World world) {
                         "an unprotected machine has a true reason",
                         machine,
                         exposure);
-                Violation.check(expedited.contains(machine.name), "an expedite counts an unprotected machine", machine);
+                // An out-of-band release before Patch Tuesday belongs to the new calendar month.
+                boolean lacksOnlyFix = machine.certainUpdate().appears >= month.appears;
+                Violation.check(
+                        (lacksOnlyFix ? lackingMonthOf(machine.has) : expedited).contains(machine.name),
+                        "an expedite counts an unprotected machine",
+                        machine);
                 Violation.check(
                         !done.contains(machine.name),
                         "no tile or request shows an unprotected machine as done",
@@ -65,6 +67,11 @@ record ProtectionOracle(World world) {
                         exposure);
             }
         }
+    }
+
+    private Set<String> lackingMonthOf(Update update) {
+        String month = YearMonth.from(update.date).toString();
+        return world.fleet.with(in -> MissingFix.of(in, month).machines().keySet());
     }
 
     private boolean isTrue(Exposure exposure, Machine machine) {

@@ -66,6 +66,7 @@ final class RingOracle {
             policy = world.policy;
         }
         for (Machine machine : world.machines) {
+            machine.ineligible.set(machine.is(Machine.Verdict.NOT_ELIGIBLE, world.now), world.now);
             if (world.isOnHold(machine)) {
                 world.unit(machine).forEach(node -> node.held.begin());
             }
@@ -93,12 +94,7 @@ final class RingOracle {
                 || world.isHeld(machine)
                 || world.isNeededForQuorum(machine)
                 || !machine.is(Machine.Verdict.ELIGIBLE, world.now)
-                || Stream.of(
-                                List.of(machine),
-                                world.partners(machine),
-                                world.claimedNodes(machine),
-                                ChosenRings.firsts(world, machine))
-                        .flatMap(List::stream)
+                || Stream.concat(Stream.of(machine), world.needs(machine))
                         .anyMatch(other -> world.isMissing(other)
                                 || other.reportOnly
                                 || other.failed.stream().anyMatch(other::lacks));
@@ -222,28 +218,43 @@ final class RingOracle {
 
     /// Whether later rings may get the update before this machine.
     boolean mayBePassed(Machine machine, Update update) {
-        boolean triesForOthers = world.isPilot(machine) && !world.isInLaterWave(machine);
         return machine.isIrregular(update)
                 || (autoGate.covers(update) && machine.troubled.covers(update))
-                || (world.holdsLetRingsContinue && !triesForOthers && machine.held.covers(update));
+                || (world.holdsLetRingsContinue && !world.triesForOthers(machine) && machine.held.covers(update));
     }
 
     /// Another product's machine delays nobody if it is troubled, or waits for a troubled one.
     private boolean isDelayed(Machine earlier, Update update) {
         if (earlier.runs(update)) {
-            return mayBePassed(earlier, update) || mayLackPilotOfRole(earlier, update);
+            return mayBePassed(earlier, update)
+                    || lacksPilotOfRole(earlier, update)
+                    || world.expedites.sparesRestart(earlier, update);
         }
         return world.machines.stream()
                 .anyMatch(other ->
                         other.ring <= earlier.ring && (other.troubled.covers(update) || other.isIrregular(update)));
     }
 
-    /// While a role's pilot is missing, only that role waits, so the rings go on without its machines.
-    private boolean mayLackPilotOfRole(Machine machine, Update update) {
-        return autoGate.covers(update)
-                && world.machines.stream()
-                        .anyMatch(pilot ->
-                                world.isPilot(pilot) && pilot.sharesRoleWith(machine) && pilot.troubled.covers(update));
+    /// While a role's pilot is missing, only that role waits, so the rings and batches go on without its machines.
+    private boolean lacksPilotOfRole(Machine machine, Update update) {
+        if (!autoGate.covers(update) || world.triesForOthers(machine)) {
+            return false;
+        }
+        return isPilotMissing(machine::sharesRoleWith, update)
+                || (world.roles.isController(machine) && isPilotMissing(world.roles::isController, update));
+    }
+
+    /// Whether a pilot of the role has had trouble, and no other has tried the update without any.
+    private boolean isPilotMissing(Predicate<Machine> hasRole, Update update) {
+        List<Machine> pilots = world.machines.stream()
+                .filter(world::triesForOthers)
+                .filter(hasRole)
+                .toList();
+        return pilots.stream().anyMatch(pilot -> pilot.troubled.covers(update))
+                && pilots.stream()
+                        .noneMatch(pilot -> !pilot.troubled.covers(update)
+                                && !pilot.isIrregular(update)
+                                && pilot.had.getOrDefault(update, 0L) > 0);
     }
 
     private boolean isUnderWay(Update update) {
@@ -299,6 +310,7 @@ final class RingOracle {
                 before.isEmpty()
                         || before.stream()
                                 .anyMatch(soaked.or(other -> other.irregular.covers(update)
+                                        || lacksPilotOfRole(other, update)
                                         || ((autoGate.covers(update) || world.holdsLetRingsContinue)
                                                 && other.troubled.covers(update)))),
                 "no batch is passed without a trial",

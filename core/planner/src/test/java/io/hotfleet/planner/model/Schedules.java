@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The schedules and freezes of every fourth fleet. They have their own dice, so that other choices stay the same.
 final class Schedules {
@@ -207,6 +208,17 @@ final class Schedules {
                         && !day.isAfter(freeze.to())
                         && (freeze.ring() == null
                                 || (machine.ring >= 0 && freeze.ring().equals(world.policy.ringName(machine.ring)))));
+    }
+
+    /// Whether one of some freezes is in force for this ring or an earlier one.
+    boolean isFrozenUpTo(int ring, Predicate<Freeze> which) {
+        return world.policy.allFreezes().stream()
+                .filter(which)
+                .filter(freeze -> midnight(freeze.from()) <= world.now
+                        && world.now < midnight(freeze.to().plusDays(1)))
+                .anyMatch(freeze -> freeze.ring() == null
+                        || IntStream.rangeClosed(0, ring)
+                                .anyMatch(earlier -> freeze.ring().equals(world.policy.ringName(earlier))));
     }
 
     List<Long> freezeEnds() {

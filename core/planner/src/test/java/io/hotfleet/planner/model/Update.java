@@ -75,9 +75,11 @@ final class Update {
         return kind == Release.Kind.CUMULATIVE;
     }
 
-    /// Whether its rollout has to wait for a machine. One for a cumulative update alone ignores those on the track.
+    /// Whether its rollout has to wait for a machine. One for a cumulative update alone ignores those on the track,
+    /// and an out-of-band hotpatch is not offered to those that are not eligible.
     boolean awaits(Machine machine) {
         return machine.canInstall(this)
+                && !(isOutOfBand() && machine.ineligible.covers(this))
                 && (rollout.equals(skippedAs) || (machine.has.isCumulative() && machine.has.baseline.equals(baseline)));
     }
 

@@ -154,6 +154,10 @@ final class World {
         return machine.ring > 0 && policy.rings().get(machine.ring - 1).sharePercent() > 0;
     }
 
+    boolean triesForOthers(Machine machine) {
+        return isPilot(machine) && !isInLaterWave(machine);
+    }
+
     /// Whether a test ring names it, or a machine that waits for it.
     boolean isTester(Machine machine) {
         return isPilot(machine) && policy.rings().get(machine.ring).sharePercent() == 0;
