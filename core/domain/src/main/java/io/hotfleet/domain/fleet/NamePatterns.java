@@ -63,6 +63,11 @@ public final class NamePatterns {
         return found;
     }
 
+    /// Equal for an entry that is no pattern and every name that it matches.
+    public static String key(String name) {
+        return label(name.toLowerCase(Locale.ROOT));
+    }
+
     private static String label(String name) {
         int dot = name.indexOf('.');
         return dot < 0 ? name : name.substring(0, dot);

@@ -94,7 +94,7 @@ public record Policy(
 
     public static final int SLOTS_MAX = 10_000;
     public static final int RINGS_MAX = 100;
-    public static final int ORDERS_MAX = 200;
+    public static final int ORDERS_MAX = 5_000;
     public static final int EXCLUDED_MAX = 200;
     public static final int PER_ROLE_MAX = 100;
     public static final int MINUTES_MAX = 527_040;

@@ -17,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param groups by patch group, the machines that are in a ring of another name
 /// @param turns from which some entries of the policy's order follow
+/// @param waits from which further entries follow
 /// @param questions those that are not answered yet
 
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record TableFindings(Map<String, List<String>> groups, List<Turn> turns, List<ColumnQuestion> questions) {
-    public static final TableFindings NONE = new TableFindings(Map.of(), List.of(), List.of());
+public record TableFindings(
+        Map<String, List<String>> groups, List<Turn> turns, List<Wait> waits, List<ColumnQuestion> questions) {
+    public static final TableFindings NONE = new TableFindings(Map.of(), List.of(), List.of(), List.of());
 
     /// The machines of one ring and window that have the same position in a column of restart orders.
     ///
@@ -34,7 +36,27 @@ public record TableFindings(Map<String, List<String>> groups, List<Turn> turns, 
             int position,
             @Schema(required = true) List<String> machines) {}
 
+    /// The machines of one ring and window that wait for the same servers, by a column such as "Wait for".
+    ///
+    /// @param window empty for that of the ring
+    /// @param after empty for machines that others wait for, but that wait for none
+    @Schema(name = "TableWait")
+    public record Wait(
+            @Schema(required = true) String ring,
+            @Schema(required = true) String window,
+            List<String> after,
+            @Schema(required = true) List<String> machines) {
+        public Wait {
+            after = Objects.requireNonNullElse(after, List.of());
+        }
+
+        private boolean sharesSlotWith(@Nullable Wait other) {
+            return other != null && other.ring.equals(ring) && other.window.equals(window);
+        }
+    }
+
     public TableFindings {
+        waits = Objects.requireNonNullElse(waits, List.of());
         groups = Objects.requireNonNullElse(groups, Map.of());
         turns = Objects.requireNonNullElse(turns, List.of());
         questions = Objects.requireNonNullElse(questions, List.of());
@@ -53,6 +75,7 @@ public record TableFindings(Map<String, List<String>> groups, List<Turn> turns, 
         return new TableFindings(
                 groups,
                 turns,
+                waits,
                 questions.stream().map(ColumnQuestion::forLiveFleet).toList());
     }
 
@@ -74,8 +97,32 @@ public record TableFindings(Map<String, List<String>> groups, List<Turn> turns, 
         return found;
     }
 
-    /// A turn waits for all earlier ones, because the one directly before it may have nothing due.
+    public boolean hasOrder() {
+        return !turns.isEmpty() || !waits.isEmpty();
+    }
+
+    /// The entries of the policy's order that follow. None reaches beyond one ring and window.
     public List<Policy.Order> orders() {
+        return Stream.concat(ordersOfTurns().stream(), ordersOfWaits().stream()).toList();
+    }
+
+    private List<Policy.Order> ordersOfWaits() {
+        Map<String, Wait> byMachine = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        waits.forEach(wait -> wait.machines.forEach(machine -> byMachine.put(machine, wait)));
+        List<Policy.Order> orders = new ArrayList<>();
+        for (Wait wait : waits) {
+            List<String> first = wait.after.stream()
+                    .filter(name -> wait.sharesSlotWith(byMachine.get(name)))
+                    .toList();
+            if (!first.isEmpty()) {
+                orders.add(new Policy.Order(first, wait.machines));
+            }
+        }
+        return orders;
+    }
+
+    /// A turn waits for all earlier ones, because the one directly before it may have nothing due.
+    public List<Policy.Order> ordersOfTurns() {
         List<Policy.Order> orders = new ArrayList<>();
         for (Turn turn : turns) {
             List<String> first = turns.stream()
@@ -98,6 +145,13 @@ public record TableFindings(Map<String, List<String>> groups, List<Turn> turns, 
                 && turns.stream()
                         .allMatch(turn ->
                                 turn != null && turn.ring != null && turn.window != null && areNames(turn.machines))
+                && waits.size() <= TableChoices.ENTRIES_MAX
+                && waits.stream()
+                        .allMatch(wait -> wait != null
+                                && wait.ring != null
+                                && wait.window != null
+                                && (wait.after.isEmpty() || areNames(wait.after))
+                                && areNames(wait.machines))
                 && questions.stream().allMatch(question -> question != null && question.hasAllFields());
     }
 

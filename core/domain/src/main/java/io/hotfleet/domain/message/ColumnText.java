@@ -117,6 +117,9 @@ public enum ColumnText implements MessageCode {
     ORDER_NEEDS_ONE_WINDOW(
             "The order of restarts applies only among servers with exactly the same window, so it does not hold between these servers and the others",
             "Die Reihenfolge der Neustarts gilt nur unter Servern mit genau demselben Wartungsfenster, also nicht zwischen diesen Servern und den übrigen"),
+    ORDER_HAS_CYCLE(
+            "The table's order would make these servers wait in a circle, or for a node of their own cluster, so those waits do not apply",
+            "Nach der Reihenfolge der Tabelle würden diese Server im Kreis oder auf einen Knoten ihres eigenen Clusters warten, daher gelten diese Abhängigkeiten nicht"),
     NO_PARTNERS_FOUND(
             "The column \"{0}\" keeps no servers apart, because no cell names a cluster or a partner, as \"Cluster SQLCL01\" or \"Partner of FS01\" would",
             "Die Spalte „{0}“ trennt keine Server, weil keine Zelle einen Cluster oder Partner nennt, wie etwa „Cluster SQLCL01“ oder „Partner von FS01“"),

@@ -1,5 +1,8 @@
 package io.hotfleet.domain.ring;
 
+import java.util.Iterator;
+import java.util.HashMap;
+import java.util.Map;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.fleet.NamePatterns;
 import io.hotfleet.domain.fleet.Policy;
@@ -18,6 +21,10 @@ import java.util.stream.Stream;
 public final class UnitOrder {
     private final List<RingUnit> units;
     private final int[] mentioned;
+
+    /// The mentioned units by the [NamePatterns#key] of their names. A table can state thousands of pairs.
+    private final Map<String, List<Integer>> byName = new HashMap<>();
+
     private final List<Step> steps = new ArrayList<>();
     private final List<String> cycles = new ArrayList<>();
     private final List<Diagnostic> unmatched = new ArrayList<>();
@@ -33,6 +40,15 @@ public final class UnitOrder {
         this.mentioned = IntStream.range(0, orders.isEmpty() ? 0 : units.size())
                 .filter(unit -> !units.get(unit).matching(all).isEmpty())
                 .toArray();
+        for (int unit : mentioned) {
+            Stream.concat(
+                            Stream.of(units.get(unit).name()),
+                            units.get(unit).servers().stream().map(RingUnit.Server::name))
+                    .map(NamePatterns::key)
+                    .distinct()
+                    .forEach(key -> byName.computeIfAbsent(key, unused -> new ArrayList<>())
+                            .add(unit));
+        }
         orders.forEach(this::resolve);
     }
 
@@ -68,7 +84,13 @@ public final class UnitOrder {
         NamePatterns patterns = NamePatterns.of(entries);
         Set<String> unused = new LinkedHashSet<>(entries);
         BitSet found = new BitSet();
-        for (int unit : mentioned) {
+        int[] candidates = entries.stream().anyMatch(NamePatterns::isPattern)
+                ? mentioned
+                : entries.stream()
+                        .flatMap(entry -> byName.getOrDefault(NamePatterns.key(entry), List.of()).stream())
+                        .mapToInt(Integer::intValue)
+                        .toArray();
+        for (int unit : candidates) {
             for (String entry : units.get(unit).matching(patterns)) {
                 found.set(unit);
                 unused.remove(entry);
@@ -138,23 +160,45 @@ public final class UnitOrder {
 
     List<String> cycles() {
         List<String> found = new ArrayList<>(cycles);
+        Map<Integer, BitSet> stepsAfter = new HashMap<>();
+        for (int i = 0; i < steps.size(); i++) {
+            int step = i;
+            steps.get(step).first().stream()
+                    .forEach(unit -> stepsAfter.computeIfAbsent(unit, unused -> new BitSet()).set(step));
+        }
         BitSet visited = new BitSet();
-        IntStream.range(0, steps.size()).forEach(step -> visit(step, new ArrayList<>(), visited, found));
+        for (int start = 0; start < steps.size(); start = visited.nextClearBit(start)) {
+            visit(start, stepsAfter, visited, found);
+        }
         return found;
     }
 
-    private void visit(int step, List<Integer> path, BitSet visited, List<String> found) {
-        if (path.contains(step)) {
-            found.add(describe(path.subList(path.indexOf(step), path.size())));
-        } else if (!visited.get(step)) {
-            visited.set(step);
-            path.add(step);
-            for (int next = 0; next < steps.size(); next++) {
-                if (steps.get(step).then().intersects(steps.get(next).first())) {
-                    visit(next, path, visited, found);
+    /// A depth-first search without recursion, because a chain can have thousands of steps.
+    private void visit(int start, Map<Integer, BitSet> stepsAfter, BitSet visited, List<String> found) {
+        List<Integer> path = new ArrayList<>();
+        BitSet onPath = new BitSet();
+        List<Iterator<Integer>> open = new ArrayList<>(List.of(List.of(start).iterator()));
+        while (!open.isEmpty()) {
+            if (!open.getLast().hasNext()) {
+                open.removeLast();
+                if (!path.isEmpty()) {
+                    onPath.clear(path.removeLast());
                 }
+                continue;
             }
-            path.removeLast();
+            int step = open.getLast().next();
+            if (onPath.get(step)) {
+                found.add(describe(path.subList(path.indexOf(step), path.size())));
+            } else if (!visited.get(step)) {
+                visited.set(step);
+                onPath.set(step);
+                path.add(step);
+                BitSet next = new BitSet();
+                steps.get(step).then().stream()
+                        .filter(stepsAfter::containsKey)
+                        .forEach(unit -> next.or(stepsAfter.get(unit)));
+                open.add(next.stream().iterator());
+            }
         }
     }
 

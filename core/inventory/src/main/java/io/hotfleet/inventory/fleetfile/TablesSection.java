@@ -28,7 +28,7 @@ final class TablesSection {
                 texts(fields, "keep", TableChoices.ENTRY, TableChoices.ENTRY_ACCEPTED),
                 texts(fields, "values", TableAnswers.VALUE_FORM, TableAnswers.VALUE_ACCEPTED),
                 items(fields, "rings").map(item -> ring(item, inventory)).toList(),
-                new TableFindings(groups(fields), List.of(), List.of()));
+                new TableFindings(groups(fields), List.of(), List.of(), List.of()));
     }
 
     private static Map<String, List<String>> groups(Map<String, Value> fields) {

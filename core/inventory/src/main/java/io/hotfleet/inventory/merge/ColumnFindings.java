@@ -29,6 +29,12 @@ public final class ColumnFindings {
     final List<ColumnQuestion> questions = new ArrayList<>();
     final Map<String, Integer> positions = new HashMap<>();
 
+    /// For each row of a table with a column such as "Wait for", the other rows that it waits for.
+    final Map<String, Set<String>> waits = new HashMap<>();
+
+    /// The rows whose cell in such a column also names something that is no row of this table.
+    final Set<String> waitsBeyond = new HashSet<>();
+
     /// The machines that must not restart together, by the name of their group.
     final Map<String, Set<String>> groups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -53,6 +59,14 @@ public final class ColumnFindings {
     /// By machine; -1 takes it out of the order.
     public Map<String, Integer> positions() {
         return positions;
+    }
+
+    public void waitsFor(String machine, List<String> firsts) {
+        waits.computeIfAbsent(machine, unused -> new HashSet<>()).addAll(firsts);
+    }
+
+    public void waitsBeyondTable(String machine) {
+        waitsBeyond.add(machine);
     }
 
     /// @param label empty if the machines only name each other

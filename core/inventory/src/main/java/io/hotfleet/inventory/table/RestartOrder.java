@@ -24,10 +24,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Turns a table's columns of restart orders into positions, and reports what these cannot express.
+/// Turns a table's columns of restart orders into positions and pairs, and reports what these cannot express.
 ///
-/// A column such as "Wait for" names servers in place of numbers. Each server then gets the position after the last
-/// one that it waits for.
+/// A column such as "Wait for" names servers in place of numbers. Each server then waits only for those.
 final class RestartOrder {
 
     static final Pattern OF_DEPENDENCIES = HeadingWords.beginning(
@@ -65,48 +64,34 @@ final class RestartOrder {
 
     void follow(List<ColumnCells> columns) {
         columns.stream().filter(column -> !namesServers(column)).forEach(this::readNumbers);
-        List<Wait> open = new ArrayList<>(
-                columns.stream().filter(this::namesServers).flatMap(this::waits).toList());
-        // The waits of a cycle remain, and are quoted.
-        for (boolean progress = true; progress; ) {
-            Set<String> waiting = open.stream().map(Wait::then).collect(Collectors.toSet());
-            Predicate<Wait> ready = wait -> !waiting.contains(wait.first());
-            open.stream()
-                    .filter(ready)
-                    .forEach(wait ->
-                            positions.merge(wait.then(), positions.merge(wait.first(), 0, Math::max) + 1, Math::max));
-            progress = open.removeIf(ready);
+        List<ColumnCells> naming = columns.stream().filter(this::namesServers).toList();
+        if (!naming.isEmpty()) {
+            slotOf.keySet().forEach(machine -> inventory.columns().waitsFor(machine, List.of()));
         }
-        if (!columns.stream().allMatch(this::namesServers)) {
+        for (ColumnCells column : naming) {
+            waits(column).forEach(wait -> inventory.columns().waitsFor(wait.then(), List.of(wait.first())));
+            column.values().stream()
+                    .filter(cell -> PartnerCells.isLabel(cell) && !namesOnlyServers(cell))
+                    .flatMap(cell -> column.machines(cell).stream())
+                    .forEach(inventory.columns()::waitsBeyondTable);
+        }
+        if (naming.size() < columns.size()) {
             warnOfOtherWindows();
         }
     }
 
-    /// The cells that name an unknown server, or one that the order cannot put first.
+    /// The cells that name an unknown server, or one in another ring or window.
     Stream<String> notFollowed(ColumnCells column) {
-        // A cluster takes the turn of its earliest node, so its later nodes do not wait.
-        Set<String> nodes = new HashSet<>();
-        for (Set<String> cluster : inventory.clusterNodes()) {
-            int turn = cluster.stream()
-                    .filter(positions::containsKey)
-                    .mapToInt(positions::get)
-                    .min()
-                    .orElse(0);
-            cluster.stream()
-                    .filter(node -> positions.getOrDefault(node, turn) > turn)
-                    .forEach(nodes::add);
-        }
-        Predicate<String> followed = cell -> LIST.splitAsStream(cell).allMatch(names::namesServer)
-                && waits(column, cell).allMatch(wait -> holds(wait, nodes));
+        Predicate<String> followed = cell -> namesOnlyServers(cell)
+                && waits(column, cell)
+                        .allMatch(wait -> Objects.equals(slotOf.get(wait.first()), slotOf.get(wait.then())));
         return namesServers(column)
                 ? column.values().stream().filter(PartnerCells::isLabel).filter(followed.negate())
                 : Stream.empty();
     }
 
-    private boolean holds(Wait wait, Set<String> nodes) {
-        return Objects.equals(slotOf.get(wait.first()), slotOf.get(wait.then()))
-                && !nodes.contains(wait.then())
-                && positions.getOrDefault(wait.first(), Integer.MAX_VALUE) < positions.getOrDefault(wait.then(), -1);
+    private boolean namesOnlyServers(String cell) {
+        return LIST.splitAsStream(cell).allMatch(names::namesServer);
     }
 
     private boolean namesServers(ColumnCells column) {

@@ -320,9 +320,9 @@ class ColumnQuestionsTest {
     @CsvSource(delimiter = '|', textBlock = """
             Seq,Window | 1,Sat 22:00-04:00~2,Sat 22:00-03:00~3,Sat 22:00-04:00 | order=Seq | and the others: srv-2
             Wait for,Window | ,Sat 22:00-04:00~srv-1,Sat 22:00-03:00 | order=Wait for | "srv-1" (srv-2)
-            Wait for | srv-2~srv-3~srv-1 | order=Wait for | "srv-1" (srv-3)
+            Wait for | srv-2~srv-3~srv-1 | order=Wait for | do not apply: srv-1, srv-2, srv-3
             Wait for | ~srv-1 and san-7 | order=Wait for | san-7" (srv-2)
-            Wait for,Cluster | ,sql~srv-1,sql | order=Wait for | "srv-1" (srv-2)
+            Wait for,Cluster | ,sql~srv-1,sql | order=Wait for | do not apply: srv-2
             Notes | Payroll~Intranet | clusterNotes=Notes | keeps no servers apart
             Lifecycle | Live~Sunset | leaveOut=auto | --value 'Lifecycle: Sunset=keep'
             """)
