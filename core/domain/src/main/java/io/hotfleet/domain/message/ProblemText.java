@@ -139,9 +139,24 @@ public enum ProblemText implements MessageCode {
     CAUSE_BLOCKED(
             "An update is due, but will not be installed while this lasts.",
             "Ein Update ist fällig, wird aber nicht installiert, solange dies andauert."),
+    /// Only in the stored lists and messages of earlier releases.
     CAUSE_WINDOW_MISSED(
             "The window closed without a result from the agent.",
             "Das Wartungsfenster endete ohne ein Ergebnis des Agents."),
+    CAUSE_NIGHT_MISSED(
+            "The window closed before the update was installed.",
+            "Das Wartungsfenster endete, bevor das Update installiert war."),
+    MISSED_UNTIL("{0}; next window: {1}", "{0}; nächstes Wartungsfenster: {1}"),
+    MISSED_NO_RESULT("the agent did not answer its command", "der Agent hat seinen Befehl nicht beantwortet"),
+    MISSED_FOR_RING(
+            "the rings before {0} had not finished in time", "die Ringe vor {0} waren nicht rechtzeitig fertig"),
+    MISSED_FOR_TURN("the servers before it took too long ({0})", "die Server davor haben zu lange gebraucht ({0})"),
+    MISSED_BATCHES("earlier batches", "frühere Batches"),
+    MISSED_NODES("nodes of its cluster", "Knoten seines Clusters"),
+    MISSED_RELATED("servers of its group, order or host", "Server seiner Gruppe, seiner Reihenfolge oder seines Hosts"),
+    DO_AWAIT_NEXT_WINDOW(
+            "Wait for the next window, or update the machines now with 'hotfleet machine update'. If an agent did not answer, look for the cause in its log.",
+            "Warten Sie auf das nächste Wartungsfenster, oder aktualisieren Sie die Computer sofort mit „hotfleet machine update“. Hat ein Agent nicht geantwortet, suchen Sie die Ursache in seinem Protokoll."),
     CAUSE_BEHIND("The rollout began more than 28 days ago.", "Der Rollout hat vor mehr als 28 Tagen begonnen."),
     CAUSE_SPARED(
             "The machine has removed an update, and does not restart by itself for the earlier one that it needs now.",

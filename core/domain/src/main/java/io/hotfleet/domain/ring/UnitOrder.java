@@ -1,16 +1,16 @@
 package io.hotfleet.domain.ring;
 
-import java.util.Iterator;
-import java.util.HashMap;
-import java.util.Map;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.fleet.NamePatterns;
 import io.hotfleet.domain.fleet.Policy;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -163,8 +163,9 @@ public final class UnitOrder {
         Map<Integer, BitSet> stepsAfter = new HashMap<>();
         for (int i = 0; i < steps.size(); i++) {
             int step = i;
-            steps.get(step).first().stream()
-                    .forEach(unit -> stepsAfter.computeIfAbsent(unit, unused -> new BitSet()).set(step));
+            steps.get(step).first().stream().forEach(unit -> stepsAfter
+                    .computeIfAbsent(unit, unused -> new BitSet())
+                    .set(step));
         }
         BitSet visited = new BitSet();
         for (int start = 0; start < steps.size(); start = visited.nextClearBit(start)) {

@@ -1,38 +1,24 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
-import java.util.function.Consumer;
 import io.hotfleet.domain.fleet.ColumnQuestion;
-import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
-import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.TableFindings;
-import io.hotfleet.domain.fleet.TableFindings.Turn;
-import io.hotfleet.domain.fleet.Window;
-import io.hotfleet.domain.ring.RingUnit;
-import io.hotfleet.inventory.FleetInvalid;
-import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.document.Headings;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 /// Adds the [TableFindings] of a reading to the policy, with the order that follows from them. As with facts, a live
 /// fleet keeps what the tables do not mention. Entries of the order that no table has made stay as they are.
 ///

@@ -175,7 +175,8 @@ public final class Merge {
         Map<String, String> patchGroups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         DeclaredPolicy policy = rings.policy(windows.stated(), lookup, clusterMerge::name, patchGroups);
         if (!selection.given().contains(TableChoices.ONLY)) {
-            policy = new FindingsMerge(files, described, lookup, tables, live, prunes, conflicts::add).added(policy, patchGroups);
+            policy = new FindingsMerge(files, described, lookup, tables, live, prunes, conflicts::add)
+                    .added(policy, patchGroups);
         }
         if (!domains.placements().isEmpty()) {
             policy = policy.with(PolicySetting.PLACEMENTS, domains.placements());

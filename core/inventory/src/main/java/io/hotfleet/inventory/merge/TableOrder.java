@@ -193,7 +193,8 @@ final class TableOrder {
         });
         requireFewSteps(members.size(), TableChoices.ENTRIES_MAX);
         List<Turn> turns = new ArrayList<>();
-        members.forEach((place, names) -> turns.add(new Turn(place.slot.ring, place.slot.window, place.position, names)));
+        members.forEach(
+                (place, names) -> turns.add(new Turn(place.slot.ring, place.slot.window, place.position, names)));
         return turns;
     }
 

@@ -11,7 +11,6 @@ import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.merge.InventoryFile;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

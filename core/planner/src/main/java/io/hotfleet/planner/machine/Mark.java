@@ -99,6 +99,8 @@ public sealed interface Mark
         REPEATED_RESTART(MarkEnd.DECISION),
         /// Its own trouble has cost the machine at least half a window since its last update.
         MISSED_WINDOW(MarkEnd.NEXT_UPDATE),
+        /// The window closed on the installation that was commanded at this time, and the agent had not begun it.
+        UNANSWERED(MarkEnd.ANSWER, MarkEnd.NEXT_UPDATE),
         /// The post-script has been failing since this time, after the update.
         POST_SCRIPT_FAILED(MarkEnd.PASSED_CHECK),
         /// The same for the health script or the check of clustered roles.

@@ -55,6 +55,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
             | bit(Kind.SUPERSEDED)
             | bit(Kind.SUCCESSOR)
             | bit(Kind.MISSED_WINDOW)
+            | bit(Kind.UNANSWERED)
             | bit(Kind.ON_HOLD)
             | bit(Kind.WINDOW_HELD)
             | bit(Kind.CUMULATIVE_CHOSEN)
@@ -460,6 +461,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                             OVERDUE,
                             OUTAGE,
                             MISSED_WINDOW,
+                            UNANSWERED,
                             POST_SCRIPT_FAILED,
                             CHECK_FAILED,
                             STILL_FAILING,

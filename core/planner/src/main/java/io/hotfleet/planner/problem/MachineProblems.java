@@ -28,7 +28,6 @@ import io.hotfleet.planner.rollout.Incident;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.unit.Unit;
-import io.hotfleet.planner.unit.UnitState;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
@@ -119,6 +118,15 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                                         rollout.key().id().value()),
                                 null)
                         .in(rollout.key().id()));
+    }
+
+    /// Whether one of its problems already says why the machine is not updated.
+    boolean explainsDelay(Problem problem) {
+        return switch (problem.kind()) {
+            case OTHER_INSTALLER, UNKNOWN_RELEASE -> false;
+            case NO_AGENT -> reader.in().live().heartbeatSeconds() != null;
+            default -> true;
+        };
     }
 
     boolean hasWork() {
@@ -416,48 +424,18 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                         .allMatch(fence -> fence.until() <= reader.minute());
     }
 
-    /// An agent that never fetches its command leaves no mark. But the unit's own time then stays in the window in
-    /// which the command was issued, and its last result is older.
+    /// [MissedNights] finds the machines that got no command in their window.
     private Optional<Problem> missedWindow() {
         Unit unit = facts.snapshot().unit();
-        UnitState state = facts.snapshot().state();
-        if (unit.window() == null
-                || state.open() != null
-                || state.at() <= state.restedFrom()
-                || facts.held() != null
-                || isExternal()) {
+        Mark.Event commanded = node().marks().first(Mark.Kind.UNANSWERED);
+        if (commanded == null || unit.window() == null || isWorking() || lacking.isEmpty() || isExternal()) {
             return Optional.empty();
         }
-        MaintenanceWindow.Span span = unit.window().at(state.at());
-        boolean missed = span.start() <= state.at()
-                && span.end() <= reader.minute()
-                && state.restedFrom() < span.start()
-                && !wasSupersededSince(span.start())
-                && !wasOnHoldSince(span.start())
-                && FreezeCalendar.of(reader.in().policy())
-                        .during(unit.ring(), span.start(), span.end())
-                        .isEmpty()
-                && lacking.stream()
-                        .flatMap(rollout -> rollout.offer(reader.plan()).stream())
-                        .anyMatch(offer -> reader.gates().opens(offer, unit.ring(), member) <= state.at());
-        return missed
-                ? plain(ProblemKind.WINDOW_MISSED, ProblemText.CAUSE_WINDOW_MISSED, ProblemText.DO_READ_LOG, span.end())
+        // An expedite also gives commands outside the window, and the window may have been moved since.
+        MaintenanceWindow.Span span = unit.window().at(commanded.at());
+        return span.start() <= commanded.at() && span.end() <= reader.minute()
+                ? Optional.of(MissedNights.problem(reader.in(), unit, member, ProblemText.MISSED_NO_RESULT.of(), span))
                 : Optional.empty();
-    }
-
-    /// A report also moves the unit's time into the window, although a hold may have kept every command from it.
-    private boolean wasOnHoldSince(long minute) {
-        Mark.Event ended = node().marks().first(Mark.Kind.WINDOW_HELD);
-        return ended != null && ended.at() >= minute;
-    }
-
-    /// Whether an agent of the unit has returned its command, because only a later release was offered.
-    private boolean wasSupersededSince(long minute) {
-        return facts.snapshot().nodes().stream()
-                .flatMap(node -> node.marks().entries().stream())
-                .anyMatch(mark -> mark instanceof Mark.Event event
-                        && event.kind() == Mark.Kind.SUPERSEDED
-                        && event.at() >= minute);
     }
 
     /// Ordinary work may wait for the end of a freeze, but whoever expedites or undoes an update expects it soon.

@@ -37,6 +37,7 @@ import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,6 +65,8 @@ public final class Problems {
 
     /// The machines that rollouts have yet to update.
     private final Map<Due, BitSet> due = new HashMap<>();
+
+    private final MissedNights nights = new MissedNights();
 
     private record Due(RolloutId rollout, @Nullable RingWindow window) {}
 
@@ -183,6 +186,16 @@ public final class Problems {
                         found.replaceAll(problem -> MachineProblems.explained(problem, concern));
                     }
                 }
+                for (Rollout rollout : active) {
+                    if (rollout.key().product().equals(member.product())) {
+                        UnitProgress progress = new UnitProgress(
+                                reader,
+                                facts,
+                                rollout,
+                                rollout.offer(reader.plan()).orElse(null));
+                        nights.read(progress, member, found.stream().noneMatch(own::explainsDelay));
+                    }
+                }
                 found.forEach(
                         problem -> add(member.number(), new Case(problem, own.hasWork() ? RingWindow.of(unit) : null)));
             }
@@ -206,7 +219,7 @@ public final class Problems {
                 .map(lost -> lost.from(in.minute()))
                 .ifPresent(lost -> all.add(Problem.of(ProblemKind.POLICY, "", lost.cause(), lost.remedy())
                         .offering(lost.actions())));
-        groups.values().forEach(group -> all.add(group.sum(in)));
+        withMissedNights(in, rollouts).forEach(group -> all.add(group.sum(in)));
         // No unit has the number 0, so this reads only what concerns the whole fleet.
         Restraints restraints = in.state().restraints().restraints(List.of(0)).get();
         all.addAll(new FleetProblems(in, restraints).all());
@@ -246,6 +259,25 @@ public final class Problems {
         return all;
     }
 
+    /// Time alone makes a machine miss its night, so that is not kept with the problems of its unit.
+    private Collection<Group> withMissedNights(LiveView in, List<Rollout> rollouts) {
+        Map<String, Group> all = new HashMap<>(groups);
+        nights.list(in, rollouts, (machines, problem) -> {
+            Problem first = problem.apply(machines.nextSetBit(0));
+            Group before = all.getOrDefault(first.key(), new Group(first, new BitSet(), Map.of()));
+            Group now = new Group(before.common(), (BitSet) before.machines().clone(), new HashMap<>(before.cases()));
+            now.machines().or(machines);
+            machines.stream().limit(Problem.MACHINES_MAX - now.cases().size()).forEach(machine -> now.cases()
+                    .put(
+                            machine,
+                            new Case(
+                                    problem.apply(machine),
+                                    RingWindow.of(in.topology().unitOf(machine)))));
+            all.put(first.key(), now);
+        });
+        return all.values();
+    }
+
     /// In real time, so that a simulated fleet's fast clock does not turn every restart into a problem.
     static long minutesOf(LiveView in, Duration time) {
         return in.live().clock().lasting(time).toMinutes();
@@ -283,6 +315,7 @@ public final class Problems {
     }
 
     private void forget(BitSet machines) {
+        nights.forget(machines);
         due.values().forEach(some -> some.andNot(machines));
         due.values().removeIf(BitSet::isEmpty);
         for (Group group : groups.values()) {

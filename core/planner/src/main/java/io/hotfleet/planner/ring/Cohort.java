@@ -4,9 +4,11 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.unit.Unit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -14,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// @param roles the clustered roles that a node moves, on average
 /// @param queue how many turns the machines of its group take that share its batch and window
 /// @param group how many that whole group would take; 0 without one
+/// @param leads whether no earlier ring or batch has a machine of that group, so that its first one soaks for the rest
 /// @param after the entries of the order for which it waits, and `before` those that wait for it
 /// @param machines of all its units
 @NullMarked
@@ -38,6 +42,7 @@ record Cohort(
         int roles,
         int queue,
         int group,
+        boolean leads,
         Set<Integer> after,
         Set<Integer> before,
         int machines) {
@@ -69,6 +74,7 @@ record Cohort(
                                     / nodes,
                     own.queue,
                     own.group,
+                    own.leads,
                     own.after,
                     own.before,
                     nodes);
@@ -91,26 +97,28 @@ record Cohort(
     }
 
     Cohort in(@Nullable MaintenanceWindow other) {
-        return new Cohort(ring, batch, products, other, nodes, roles, queue, group, after, before, machines);
+        return new Cohort(ring, batch, products, other, nodes, roles, queue, group, leads, after, before, machines);
     }
 
     /// In a batch that may contain its whole group.
     Cohort inBatch(int other) {
-        return new Cohort(ring, other, products, window, nodes, roles, group, group, after, before, machines);
+        return new Cohort(ring, other, products, window, nodes, roles, group, group, leads, after, before, machines);
     }
 
     /// One machine in its ring and window that waits for no other.
     Cohort firstMachine() {
-        return new Cohort(ring, 0, products, window, 1, roles, 0, 0, Set.of(), Set.of(), 1);
+        return new Cohort(ring, 0, products, window, 1, roles, 0, 0, false, Set.of(), Set.of(), 1);
     }
 
     private Cohort ofUnits(int units) {
-        return new Cohort(ring, batch, products, window, nodes, roles, queue, group, after, before, units * nodes);
+        return new Cohort(
+                ring, batch, products, window, nodes, roles, queue, group, leads, after, before, units * nodes);
     }
 
     private static final class Relations {
         int queue;
         int group;
+        boolean leads;
         final Set<Integer> after = new HashSet<>();
         final Set<Integer> before = new HashSet<>();
     }
@@ -126,6 +134,10 @@ record Cohort(
         IntFunction<Relations> of = unit -> byUnit.computeIfAbsent(unit, absent -> new Relations());
         Dependencies dependencies = topology.dependencies();
         for (Dependencies.Group group : dependencies.groups()) {
+            Comparator<Unit> inTurn =
+                    Comparator.comparingInt(Unit::ring).thenComparingInt(unit -> topology.batch(unit.number()));
+            Optional<Unit> first =
+                    group.machines().stream().map(topology::unitOf).min(inTurn);
             group.machines().stream()
                     .map(topology::unitOf)
                     .collect(Collectors.groupingBy(
@@ -133,6 +145,7 @@ record Cohort(
                     .values()
                     .forEach(queue -> queue.forEach(unit -> {
                         Relations own = of.apply(unit.number());
+                        own.leads |= inTurn.compare(unit, first.orElseThrow()) == 0;
                         own.queue = Math.max(own.queue, turns(group, queue.size()));
                         own.group = Math.max(
                                 own.group, turns(group, group.machines().size()));

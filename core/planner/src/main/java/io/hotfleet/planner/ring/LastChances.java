@@ -102,8 +102,12 @@ public final class LastChances {
         return shared;
     }
 
+    List<Cohort> cohorts() {
+        return shared().cohorts();
+    }
+
     private List<Cohort> cohorts(Offer offer, int fromRing) {
-        return shared().cohorts().stream()
+        return cohorts().stream()
                 .filter(cohort -> cohort.ring() >= fromRing && cohort.products().contains(offer.product()))
                 .toList();
     }
@@ -125,6 +129,7 @@ public final class LastChances {
                 roles,
                 0,
                 0,
+                false,
                 Set.of(),
                 Set.of(),
                 unit.members().size());

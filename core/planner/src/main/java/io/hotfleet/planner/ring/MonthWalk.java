@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -138,6 +139,11 @@ record MonthWalk(
 
     /// The walk after the next ring and its soak.
     MonthWalk through(int ring, List<Cohort> cohorts) {
+        return through(ring, cohorts, (cohort, end) -> {});
+    }
+
+    /// @param ends takes the minute in which each cohort is done; NEVER if that is too late
+    MonthWalk through(int ring, List<Cohort> cohorts, ObjLongConsumer<Cohort> ends) {
         Policy.Ring rules = fleet.policy().rings().get(ring);
         Map<String, Long> batchOpens = new HashMap<>(opens);
         Map<String, Long> done = new HashMap<>(opens);
@@ -151,6 +157,7 @@ record MonthWalk(
                 List<Turn> own =
                         turns(cohort, Math.max(latest(batchOpens, cohort.products()), latest(firsts, cohort.after())));
                 long end = own.getLast().end();
+                ends.accept(cohort, end);
                 if (fleet.policy().mayPassLate(ring)) {
                     cohort.products().forEach(product -> turns.computeIfAbsent(product, absent -> new ArrayList<>())
                             .addAll(own));
@@ -230,8 +237,10 @@ record MonthWalk(
         List<Turn> all = new ArrayList<>();
         long end = ready;
         for (int turn = 0; turn < turns; turn++) {
-            long start = month.unfrozenStart(
-                    cohort, end + (turn > 0 && turn < cohort.nodes() ? policy.clusterSoakMinutes() : 0), longest);
+            boolean followsNode = turn > 0 && turn < cohort.nodes();
+            boolean followsFirstOfGroup = turn == 1 && cohort.leads() && policy.hasAutoGate();
+            long soak = followsNode || followsFirstOfGroup ? policy.clusterSoakMinutes() : 0;
+            long start = month.unfrozenStart(cohort, end + soak, longest);
             if (start == Minutes.NEVER) {
                 all.add(new Turn(start, machines * (turns - turn)));
                 break;

@@ -447,7 +447,7 @@ final class LiveDecisions {
 
     /// Returns the unit and the reason of each command that was withdrawn.
     private List<String> withdraw(UnitDecider planner, List<UnitSnapshot> among) {
-        Map<Integer, String> objections = new HashMap<>();
+        Map<Integer, Obstacle> objections = new HashMap<>();
         List<Withdrawals.Request> requests = new ArrayList<>();
         for (UnitSnapshot unit : among) {
             Command open = unit.state().open();
@@ -458,7 +458,7 @@ final class LiveDecisions {
                                 ? Optional.of(new Obstacle(WaitCode.WINDOW, WaitText.WINDOW_ENDED.of()))
                                 : Optional.empty())
                         .ifPresent(objection -> {
-                            objections.put(unit.unit().number(), objection.reason());
+                            objections.put(unit.unit().number(), objection);
                             requests.add(new Withdrawals.Request(unit.unit().number(), open.id(), fence(unit, open)));
                         });
             }
@@ -469,17 +469,26 @@ final class LiveDecisions {
         Withdrawals.Result result = withdrawals.withdraw(requests, minute);
         busy.addAll(result.busy());
         lostCommand.addAll(result.withdrawn());
+        MarkChanges unanswered = new MarkChanges(in, units);
         for (int number : result.withdrawn()) {
             UnitSnapshot unit = units.of(in.topology().unit(number));
             Node node = unit.node(unit.state().open().machine());
             uncountedHarm |= unit.state().open().restart()
                     && !node.online()
                     && node.marks().changedAt(node.kb()) > 0;
+            Command open = unit.state().open();
+            if (open.action() == Command.Action.INSTALL
+                    && Objects.requireNonNull(objections.get(number)).message().is(WaitText.WINDOW_ENDED)) {
+                Mark mark = new Mark.Event(Mark.Kind.UNANSWERED, null, open.at(), false);
+                unanswered.put(node, node.marks().with(mark));
+            }
             units.put(unit.withdrawn(minute));
         }
+        unanswered.save();
         return result.withdrawn().stream()
                 .sorted()
-                .map(number -> units.unit(number).unit().name() + ": " + objections.get(number))
+                .map(number -> units.unit(number).unit().name() + ": "
+                        + Objects.requireNonNull(objections.get(number)).reason())
                 .toList();
     }
 

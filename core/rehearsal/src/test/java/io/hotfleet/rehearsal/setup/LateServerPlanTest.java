@@ -35,7 +35,7 @@ class LateServerPlanTest {
     @Test
     void itIsNotAdvisedWhereItWouldNotHelp() {
         assertThat(night(october(6, "continue"), "2026-10-24")).isEmpty();
-        assertThat(named(october(8, "continue"), DiagnosticCode.RINGS_LOSE_RELEASES))
+        assertThat(named(october(6, "continue"), DiagnosticCode.RINGS_LOSE_RELEASES))
                 .contains("file-1");
         assertThat(named(october(6, "wait"), DiagnosticCode.PLAN_WAITS_FOR_LATE_RING))
                 .isEmpty();

@@ -8,8 +8,8 @@ import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.inventory.Fleet;
-import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -37,18 +37,19 @@ class WaitForTest {
                 payapp1,Windows Server 2025 Standard,,,paydb1,Prod,Sat 21:00-03:00
                 payweb1,Windows Server 2025 Standard,,,payapp1,Prod,Sat 21:00-03:00
                 """;
-        Fleet fleet = Setups.fleet(
-                Setups.accepting(Setups.in("Europe/Vienna"), Setups.source("servers.csv", table)), table);
+        Fleet fleet =
+                Setups.fleet(Setups.accepting(Setups.in("Europe/Vienna"), Setups.source("servers.csv", table)), table);
         Map<String, UpdatePlan.Entry> plan = Setups.plan(fleet, YearMonth.of(2026, 10)).timed().stream()
                 .collect(Collectors.toMap(UpdatePlan.Entry::name, entry -> entry));
 
-        assertThat(pairs(fleet.policy())).containsExactlyInAnyOrder("paydb1>payapp1", "payapp1>payweb1", "pg1+pg2+pg3>shop1");
+        assertThat(pairs(fleet.policy()))
+                .containsExactlyInAnyOrder("paydb1>payapp1", "payapp1>payweb1", "pg1+pg2+pg3>shop1");
         assertThat(plan.get("payapp1").start())
                 .isAfterOrEqualTo(plan.get("paydb1").end())
                 .isBefore(plan.get("pg2").end());
         assertThat(plan.get("shop1").start()).isAfterOrEqualTo(plan.get("pg3").end());
-        assertThat(List.of("shop1", "payweb1"))
-                .allMatch(name -> LocalDate.parse("2026-10-17").equals(plan.get(name).night()));
+        assertThat(List.of("shop1", "payweb1")).allMatch(name -> LocalDate.parse("2026-10-17")
+                .equals(plan.get(name).night()));
     }
 
     @Test

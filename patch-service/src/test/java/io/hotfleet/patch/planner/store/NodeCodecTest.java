@@ -68,6 +68,7 @@ class NodeCodecTest extends LiveTest {
         WINDOW_HELD 8 false KB2
         CUMULATIVE_CHOSEN 8 false KB2
         CUMULATIVE_EXPEDITED 8 false KB2
+        UNANSWERED 8 false KB2
         FOUND_GONE 8 false KB2
         UNDONE 8 false KB2
         UNINSTALLED 8 false KB2
@@ -138,6 +139,7 @@ class NodeCodecTest extends LiveTest {
                     new Event(Kind.WINDOW_HELD, "KB2", 8, false),
                     new Event(Kind.CUMULATIVE_CHOSEN, "KB2", 8, false),
                     new Event(Kind.CUMULATIVE_EXPEDITED, "KB2", 8, false),
+                    new Event(Kind.UNANSWERED, "KB2", 8, false),
                     new Event(Kind.FOUND_GONE, "KB2", 8, false),
                     new Event(Kind.UNDONE, "KB2", 8, false),
                     new Event(Kind.UNINSTALLED, "KB2", 8, false),
