@@ -150,6 +150,10 @@ function Read-MachineReport {
     }
     # Split only here, because PowerShell 5.1 writes an array that a script block has returned to JSON as an object.
     if ($facts.ContainsKey('roles')) { $facts.roles = @($facts.roles -split ' ' -ne '') }
+    # Only controllers of the same domain back each other up. The service would refuse a name in another script.
+    if ($facts['roles'] -contains 'domain-controller' -and $computer.Domain -match '^[a-z0-9][a-z0-9_-]*(\.[a-z0-9_-]+)+$') {
+        $facts.domain = $computer.Domain.ToLowerInvariant()
+    }
     $cluster = Get-RegistryValue 'HKLM:\Cluster' 'ClusterName'
 
     # The NetBIOS name would be truncated to 15 characters.

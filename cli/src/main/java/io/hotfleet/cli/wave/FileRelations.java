@@ -48,7 +48,7 @@ final class FileRelations {
     /// The groups of the files, and each cluster with the host of its witness. The keys describe them.
     Map<String, List<String>> declared() {
         Map<String, List<String>> groups = new TreeMap<>();
-        for (Service service : model.serviceMap().services()) {
+        for (Service service : model.serviceMap().takingTurns()) {
             if (service.kind() != Service.Kind.CONTROLLERS_BY_ROLE) {
                 put(describe(service), new Lanes(service, model.hosts()).members(), groups);
             }
@@ -60,7 +60,7 @@ final class FileRelations {
     /// its hosts.
     Map<String, List<String>> implied() {
         Map<String, List<String>> groups = new TreeMap<>();
-        for (Service service : model.serviceMap().services()) {
+        for (Service service : model.serviceMap().takingTurns()) {
             List<Set<Place>> lanes = new Lanes(service, model.hosts()).withHosts();
             if (!lanes.stream().allMatch(service.participants()::containsAll)) {
                 put(describe(service) + " with its hosts", lanes, groups);
@@ -146,7 +146,8 @@ final class FileRelations {
         return new DeclaredTopology.Server(
                 machine.name(),
                 "",
-                machine.facts() == null ? List.of() : machine.facts().roles());
+                machine.facts() == null ? List.of() : machine.facts().roles(),
+                machine.facts() == null ? null : machine.facts().domain());
     }
 
     private static ClusterLayout layout(InventoryCluster cluster) {

@@ -117,6 +117,19 @@ class FleetFileWavesTest {
     }
 
     @Test
+    void aControllerOfAnotherDomainDoesNotFreeAHostAndStillGetsItsOwnWave() throws IOException {
+        Map<String, Integer> waves = waves(topology("""
+                servers:
+                  - {name: "hv-[1-2]", roles: [hyper-v]}
+                  - {name: "dc-[1-2]", roles: [domain-controller], domain: corp.example, runsOn: hv-1}
+                  - {name: sql-1, roles: [domain-controller], domain: shop.example, runsOn: hv-2}
+                """, false));
+
+        assertThat(waves).doesNotContainKey("hv-1").containsKey("hv-2");
+        assertThat(List.of("dc-1", "dc-2", "sql-1")).extracting(waves::get).doesNotHaveDuplicates();
+    }
+
+    @Test
     void hostOfAllControllersGetsAWaveOnlyIfTheyMayStop() throws IOException {
         String fleet = """
                 servers: [{name: "hv-[1-2]", roles: [hyper-v]}, {name: "dc-[1-2]", roles: [domain-controller]}]

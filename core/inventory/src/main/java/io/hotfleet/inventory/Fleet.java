@@ -1,12 +1,18 @@
 package io.hotfleet.inventory;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.windows.MachineRole;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -129,5 +135,26 @@ public record Fleet(
     /// The patch group of each machine whose ring has another name.
     public Map<String, String> patchGroups() {
         return TableFindings.of(statedPolicy().tables()).groupByMachine();
+    }
+
+    public ControllerDomains controllerDomains() {
+        return controllerDomains(machines, groups);
+    }
+
+    public static ControllerDomains controllerDomains(List<Machine> machines, List<MachineGroup> groups) {
+        IdentityHashMap<Facts, Boolean> isController = new IdentityHashMap<>();
+        List<String> withRole = new ArrayList<>();
+        Map<String, String> domains = new HashMap<>();
+        for (Machine machine : machines) {
+            if (isController.computeIfAbsent(machine.facts(), facts -> facts.roles().stream()
+                    .map(MachineRole::named)
+                    .anyMatch(MachineRole.DOMAIN_CONTROLLER::equals))) {
+                withRole.add(machine.name());
+            }
+            if (machine.facts().domain() != null) {
+                domains.put(machine.name(), machine.facts().domain());
+            }
+        }
+        return ControllerDomains.of(withRole, groups, domains::get);
     }
 }

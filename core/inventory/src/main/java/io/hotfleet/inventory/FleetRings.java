@@ -1,5 +1,6 @@
 package io.hotfleet.inventory;
 
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.Policy;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +27,19 @@ public final class FleetRings {
 
     /// @param takes by a machine's position in the fleet
     public FleetRings(Fleet fleet, long seed, IntFunction<RingUnit.Takes> takes) {
-        this(fleet.machines(), fleet.policy(), seed, takes);
+        this(fleet.machines(), fleet::controllerDomains, fleet.policy(), seed, takes);
     }
 
     public FleetRings(List<Machine> machines, Policy policy, long seed, IntFunction<RingUnit.Takes> takes) {
+        this(machines, () -> Fleet.controllerDomains(machines, List.of()), policy, seed, takes);
+    }
+
+    private FleetRings(
+            List<Machine> machines,
+            Supplier<ControllerDomains> controllers,
+            Policy policy,
+            long seed,
+            IntFunction<RingUnit.Takes> takes) {
         this.policy = policy;
         unitOf = new int[policy.rings().size() > 1 || !policy.orders().isEmpty() ? machines.size() : 0];
         List<RingUnit> units = new ArrayList<>();
@@ -53,6 +64,8 @@ public final class FleetRings {
                                     .toList()),
                             takes.apply(i)));
         }
+        ControllerDomains domains = units.isEmpty() ? ControllerDomains.NONE : controllers.get();
+        units.replaceAll(unit -> unit.sparing(domains));
         assignment = RingAssignment.of(units, policy, seed);
     }
 

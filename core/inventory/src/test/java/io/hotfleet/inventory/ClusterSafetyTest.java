@@ -147,7 +147,8 @@ class ClusterSafetyTest {
                 .containsExactly(
                         new MachineGroup("SQL.Sales", Kind.AVAILABILITY_GROUP, List.of("N1", "N2")),
                         new MachineGroup(
-                                "domain-controllers.contoso.example", Kind.DOMAIN_CONTROLLERS, List.of("dc1", "dc2")));
+                                "domain-controllers.contoso.example", Kind.DOMAIN_CONTROLLERS, List.of("dc1", "dc2")),
+                        new MachineGroup("domain-controllers.other.example", Kind.DOMAIN_CONTROLLERS, List.of("dc9")));
         assertThat(fleet.machines())
                 .filteredOn(machine -> machine.facts().roles().contains("domain-controller"))
                 .extracting(Machine::name)

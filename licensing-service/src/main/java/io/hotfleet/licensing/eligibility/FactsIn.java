@@ -7,6 +7,7 @@ import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonFaults;
+import io.hotfleet.windows.HostName;
 import io.hotfleet.windows.MachineRole;
 import java.util.EnumMap;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class FactsIn {
             case KB ->
                 value.isTextual() && Kb.PATTERN.matcher(value.textValue()).matches();
             case WORDS -> words(value);
+            case NAME -> value.isTextual() && HostName.isValid(value.textValue());
             case BUILD ->
                 value.isTextual()
                         && Fact.BUILD_NUMBER.matcher(value.textValue()).matches();
@@ -103,6 +105,7 @@ public final class FactsIn {
             case COUNT -> "a whole number from 1 to " + Fact.CORES_MAX + ", null";
             case KB -> "a number such as KB5048794, null";
             case BUILD -> "a build such as \"26100.6899\" or \"26100\", null";
+            case NAME -> "a domain such as corp.example, null";
             case WORDS -> "an array of up to " + Fact.ROLES_MAX + " role names such as wsus";
         };
     }

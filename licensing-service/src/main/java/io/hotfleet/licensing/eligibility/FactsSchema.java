@@ -5,6 +5,7 @@ import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
+import io.hotfleet.windows.HostName;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ public final class FactsSchema implements OASFilter {
             }
             case KB -> of(SchemaType.STRING).pattern(Kb.PATTERN + "|" + Facts.UNKNOWN);
             case BUILD -> of(SchemaType.STRING).pattern(Fact.BUILD_NUMBER + "|" + Facts.UNKNOWN);
+            case NAME -> of(SchemaType.STRING).pattern(HostName.SPELLING);
             case FLAG -> orUnknown(of(SchemaType.BOOLEAN));
             case COUNT ->
                 orUnknown(of(SchemaType.INTEGER).minimum(BigDecimal.ONE).maximum(BigDecimal.valueOf(Fact.CORES_MAX)));

@@ -35,7 +35,14 @@ final class DeclarationMerge {
 
     /// The facts that the onboarding script cannot measure, or measures only in part.
     private static final Set<Fact> NOT_MEASURED = EnumSet.of(
-            Fact.LICENCE, Fact.OPT_IN, Fact.IMAGE, Fact.PATCH_MODE, Fact.EXTENSION, Fact.ROLES, Fact.PRODUCT_GUESSED);
+            Fact.LICENCE,
+            Fact.OPT_IN,
+            Fact.IMAGE,
+            Fact.PATCH_MODE,
+            Fact.EXTENSION,
+            Fact.ROLES,
+            Fact.PRODUCT_GUESSED,
+            Fact.DOMAIN);
 
     private static final Facts NEVER_DECLARED = new Facts(Map.of());
 

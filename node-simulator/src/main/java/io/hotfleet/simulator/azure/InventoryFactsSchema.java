@@ -22,7 +22,7 @@ public final class InventoryFactsSchema implements OASFilter {
 
     private static Schema of(Fact fact) {
         return switch (fact.kind()) {
-            case WORD, KB, BUILD -> of(SchemaType.STRING);
+            case WORD, KB, BUILD, NAME -> of(SchemaType.STRING);
             case FLAG -> of(SchemaType.BOOLEAN);
             case COUNT -> of(SchemaType.INTEGER).format("int32");
             case WORDS -> of(SchemaType.ARRAY).items(of(SchemaType.STRING));

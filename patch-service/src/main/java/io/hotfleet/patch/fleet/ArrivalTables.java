@@ -22,10 +22,10 @@ record ArrivalTables(Transaction sql, FleetRow fleet, boolean live) {
             values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)""";
     private static final String ADD_MACHINES = """
             insert into machine (fleet, machine, unit, name, product, roles, window_text, baseline, on_track, fingerprint,
-              update_source, unknown_since, registered)
+              update_source, unknown_since, domain, registered)
             select $1, n.*, (select coalesce(fleet_minute($1), 0))
             from unnest($2::int[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
-              $9::bool[], $10::text[], $11::text[], $12::int[]) n""";
+              $9::bool[], $10::text[], $11::text[], $12::int[], $13::text[]) n""";
     private static final String ADD_NODES = """
             insert into node (fleet, machine, seq, kb, baseline, on_track, online, fix, failures, retry_at, restarts,
               hotpatches, down_seconds, hooks, patch_kib, retained_kib)
@@ -84,7 +84,8 @@ record ArrivalTables(Transaction sql, FleetRow fleet, boolean live) {
                 onTrack,
                 c.of(one -> one.fingerprint().get(), String[]::new),
                 c.of(one -> one.machine().source(), String[]::new),
-                c.of(one -> minute(one.start().unknownSince()), Integer[]::new));
+                c.of(one -> minute(one.start().unknownSince()), Integer[]::new),
+                c.of(one -> one.machine().domain(), String[]::new));
         sql.write(ADD_NODES, fleet.number(), numbers, c.of(one -> one.start().kb(), String[]::new), baselines, onTrack);
         sql.write(
                 ADD_UNITS, fleet.number(), units, c.of(one -> minute(one.start().due()), Integer[]::new), live);

@@ -53,7 +53,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
             "select unit, name, witness, roles, window_text, nodes, witness_host from cluster where fleet = $1";
     private static final String MACHINES = """
             select machine, unit, name, product, roles, window_text, update_source, unknown_since, reported_roles,
-                   claimed_cluster, claimed_product, claim_dismissed, hardware_id, vms
+                   claimed_cluster, claimed_product, claim_dismissed, hardware_id, vms, domain
             from machine where fleet = $1""";
     private static final String HAS_CLUSTER =
             "select from cluster where fleet = $1 and lower(name) = lower($2 collate \"C\")";
@@ -69,7 +69,8 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
 
     private static final String MACHINE = """
             update machine set roles = $3, update_source = $4, window_text = $5, reported_roles = $6, unit = $7,
-                   product = $8, claimed_cluster = $9, claimed_product = $10, claim_dismissed = $11, hardware_id = $12, vms = $13
+                   product = $8, claimed_cluster = $9, claimed_product = $10, claim_dismissed = $11, hardware_id = $12, vms = $13,
+                   domain = $14
             where fleet = $1 and machine = $2""";
     private static final String START =
             "update machine set baseline = $3, on_track = $4, unknown_since = $5 where fleet = $1 and machine = $2";
@@ -232,7 +233,8 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
                 one.claim().product(),
                 one.claim().dismissed(),
                 one.hardware().id(),
-                HardwareColumns.vms(one.hardware())));
+                HardwareColumns.vms(one.hardware()),
+                one.domain()));
         if (!edit.conversions.isEmpty()) {
             new ConversionTables(sql, row).save(edit.conversions);
         }
@@ -399,7 +401,8 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
                 one.getString(6),
                 one.getInteger(7) == null ? Minutes.NEVER : one.getInteger(7),
                 claim(one),
-                HardwareColumns.read(one));
+                HardwareColumns.read(one),
+                one.getString("domain"));
     }
 
     static MachineClaim claim(Row machine) {

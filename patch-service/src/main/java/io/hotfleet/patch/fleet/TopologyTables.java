@@ -14,7 +14,7 @@ import java.util.List;
 final class TopologyTables {
     private static final String MACHINES = """
             select machine, name, unit, product, roles, window_text, update_source, unknown_since, reported_roles,
-                   claimed_cluster, claimed_product, claim_dismissed, hardware_id, vms
+                   claimed_cluster, claimed_product, claim_dismissed, hardware_id, vms, domain
             from machine where fleet = $1 order by machine""";
     private static final String CLUSTERS = """
             select c.unit, c.name, c.nodes, c.roles, c.window_text, c.witness_host, s.witness, s.voteless, s.dynamic, s.pool
@@ -43,6 +43,7 @@ final class TopologyTables {
                     reading.machine(
                             row.getInteger(0), row.getString(1), row.getInteger(2), row.getString(3), row.getString(4));
                     reading.reportedRoles(row.getInteger(0), row.getString(8));
+                    reading.domain(row.getInteger(0), row.getString(14));
                     reading.claim(row.getInteger(0), MemberTables.claim(row));
                     reading.hardware(row.getInteger(0), HardwareColumns.read(row));
                     reading.window(row.getInteger(2), row.getString(5));

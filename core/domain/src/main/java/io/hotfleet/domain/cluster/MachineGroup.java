@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// unavailable at a time. A machine can be in several groups, and in a cluster as well.
 ///
 /// @param name unique in the fleet, ignoring case, and spelled like a machine's name
-/// @param machines 2 to [#MACHINES_MAX] different machines, named as the fleet names them
+/// @param machines [#machinesMin] to [#MACHINES_MAX] different machines, named as the fleet names them
 /// @param stated the limits that a fleet file or a request states, or that are stored
 /// @param initial the limits with which a table creates the group; null unless a table has it
 public record MachineGroup(
@@ -34,6 +34,15 @@ public record MachineGroup(
 
     public MachineGroup(String name, Kind kind, List<String> machines, GroupLimits stated) {
         this(name, kind, machines, stated, null);
+    }
+
+    /// The group of a domain may have one member, which declares that no other controller backs it up.
+    public static int machinesMin(String name, Kind kind) {
+        return ControllerDomains.isGroupOfDomain(name, kind) ? 1 : MACHINES_MIN;
+    }
+
+    public boolean hasEnoughMachines() {
+        return machines.size() >= machinesMin(name, kind);
     }
 
     /// The limits in effect.

@@ -299,6 +299,10 @@ public enum DiagnosticCode {
             WARNING,
             "These domain controllers may restart at the same time as the others; list those of each domain "
                     + "or site as a group under neverTogether: {machines}"),
+    ONLY_DOMAIN_CONTROLLER(
+            WARNING,
+            "The only known controller of a domain is a single point of failure, and each restart stops that domain: "
+                    + "{machines}"),
     SOFT_RESTART_DURATION_MISSING(
             WARNING,
             "{cluster}: full restarts are assumed because assumptions.softRestart is not set, and Microsoft "

@@ -61,6 +61,8 @@ public enum Fact {
     SOFTWARE_ASSURANCE("softwareAssurance", Kind.FLAG, null, List.of("true", "false")),
     /// Whether the machine was registered with a guess for VMware's "2016 or later". See [Facts#isProductGuessed].
     PRODUCT_GUESSED("productGuessed", Kind.FLAG, null, List.of("true", "false")),
+    /// The Active Directory domain, which matters only for a controller. No gate reads it.
+    DOMAIN("domain", Kind.NAME, null, List.of()),
     /// The installed updates. They are only measured: no fleet file or request body has this key.
     UPDATES("updates", Kind.WORDS, null, List.of());
 
@@ -71,7 +73,9 @@ public enum Fact {
         COUNT,
         KB,
         WORDS,
-        BUILD
+        BUILD,
+        /// Spelled like the name of a machine.
+        NAME
     }
 
     public static final int CORES_MAX = 4_096;
@@ -88,6 +92,10 @@ public enum Fact {
     /// The facts that fleet files and request bodies may contain.
     public static final List<Fact> WRITTEN =
             Arrays.stream(values()).filter(fact -> fact != UPDATES).toList();
+
+    /// The facts that a table's column can be. A column of domains is a `ColumnUse`, because it also forms groups.
+    public static final List<Fact> OF_COLUMNS =
+            WRITTEN.stream().filter(fact -> fact != DOMAIN).toList();
 
     private static final Map<String, Fact> BY_NAME =
             WRITTEN.stream().collect(Collectors.toMap(fact -> fact.json, Function.identity()));
@@ -134,7 +142,7 @@ public enum Fact {
             return value;
         }
         return switch (kind) {
-            case WORD, KB, BUILD -> value;
+            case WORD, KB, BUILD, NAME -> value;
             case FLAG -> Boolean.valueOf(value);
             case COUNT -> Integer.valueOf(value);
             case WORDS -> Facts.words(value);

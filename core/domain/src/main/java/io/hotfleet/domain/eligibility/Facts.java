@@ -249,6 +249,10 @@ public final class Facts {
         return isUnknown(Fact.ROLES) ? List.of() : words(value(Fact.ROLES));
     }
 
+    public @Nullable String domain() {
+        return orNull(Fact.DOMAIN);
+    }
+
     public String architecture() {
         return orNull(Fact.ARCHITECTURE);
     }

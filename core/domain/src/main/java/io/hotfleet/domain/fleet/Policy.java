@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.domain.diagnostic.Diagnostic;
@@ -565,8 +566,11 @@ public record Policy(
         return placements == null ? List.of() : placements;
     }
 
+    /// The entry `domain-controllers` also covers the controllers of each domain.
     public boolean allowsOutageOf(String service) {
-        return allowOutages != null && allowOutages.stream().anyMatch(service::equalsIgnoreCase);
+        return allowOutages != null
+                && (allowOutages.stream().anyMatch(service::equalsIgnoreCase)
+                        || (ControllerDomains.isNameOfDomain(service) && allowsOutageOf(ControllerDomains.NAME)));
     }
 
     public List<Freeze> allFreezes() {

@@ -62,8 +62,8 @@ public enum SetupText implements MessageCode {
             "A ring for each group costs servers their first window. To keep the windows, use --group-order {0} in place of --rings; groups may then share a ring.",
             "Ein Ring für jede Gruppe kostet Server ihr erstes Wartungsfenster. Um die Wartungsfenster einzuhalten, verwenden Sie --group-order {0} statt --rings; Gruppen können sich dann einen Ring teilen."),
     CONTROLLERS_ARE_PILOTS(
-            "Your first patch groups or test servers include every domain controller, so a bad update reaches them untested. Move at least one to a later group: {0}",
-            "Ihre ersten Patchgruppen oder Testserver enthalten alle Domänencontroller, sodass ein fehlerhaftes Update sie ungetestet erreicht. Verschieben Sie mindestens einen in eine spätere Gruppe: {0}"),
+            "Your first patch groups or test servers include every controller of a domain, so a bad update reaches them untested. Move at least one to a later group: {0}",
+            "Ihre ersten Patchgruppen oder Testserver enthalten alle Controller einer Domäne, sodass ein fehlerhaftes Update sie ungetestet erreicht. Verschieben Sie mindestens einen in eine spätere Gruppe: {0}"),
     NO_SERVER_IS_PILOT(
             "No server is among the pilots, and workstations do not test the servers' updates. Add a server to the first patch group or the test servers.",
             "Unter den Piloten ist kein Server, und Arbeitsstationen testen die Updates der Server nicht. Nehmen Sie einen Server in die erste Patchgruppe oder unter die Testserver auf."),

@@ -1,5 +1,6 @@
 package io.hotfleet.domain.ring;
 
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.NamePatterns;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param window null for any time
 /// @param kept its [RingAssignment#kept] ring of the previous assignment; [#NEW] if it has none
-/// @param mayBePilot false if it cannot restart, and so cannot try every update
+/// @param mayBePilot false if it cannot restart, and so cannot try every update, or is a domain's only controller
 public record RingUnit(
         String name,
         boolean cluster,
@@ -61,6 +62,16 @@ public record RingUnit(
         public Server(String name, String product, Collection<String> roles, Takes takes) {
             this(name, product, roles, roles, takes);
         }
+    }
+
+    /// The same unit, which is no pilot if it has the only controller of a domain.
+    public RingUnit sparing(ControllerDomains controllers) {
+        for (Server server : servers) {
+            if (controllers.isSole(server.name())) {
+                return new RingUnit(name, cluster, servers, window, kept, false);
+            }
+        }
+        return this;
     }
 
     public List<String> machines() {

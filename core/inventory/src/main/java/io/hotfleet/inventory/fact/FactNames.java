@@ -24,7 +24,7 @@ public final class FactNames {
 
     private static Map<String, Fact> all() {
         Map<String, Fact> all = new LinkedHashMap<>();
-        Fact.WRITTEN.forEach(fact -> all.put(Headings.key(fact.json()), fact));
+        Fact.OF_COLUMNS.forEach(fact -> all.put(Headings.key(fact.json()), fact));
         add(all, Fact.PRODUCT, "operatingsystem betriebssystem os osname betriebssystemname produkt guestos");
         add(all, Fact.PRODUCT, "gastbetriebssystem osplatform betriebssystemplattform osdistribution oscaption");
         add(all, Fact.EDITION, "osedition windowsedition betriebssystemedition");

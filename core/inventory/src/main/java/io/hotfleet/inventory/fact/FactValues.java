@@ -5,6 +5,7 @@ import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.DefaultPolicy;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.document.Value;
+import io.hotfleet.windows.HostName;
 import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -32,6 +33,8 @@ public final class FactValues {
     /// Without the prefix, a spreadsheet may have added thousands separators.
     private static final Pattern KB_NUMBER = Pattern.compile("(?i)(?:KB[ -]?)?([0-9][.,' ]?[0-9]{3}[.,' ]?[0-9]{3})");
     private static final Pattern BUILD = Pattern.compile("(" + Pattern.quote(BUILD_PREFIX) + ")?" + Fact.BUILD_NUMBER);
+
+    private static final Pattern DOMAIN = Pattern.compile(HostName.SPELLING);
 
     private static final int LONG_PART_WORDS = 4;
     private static final int LONG_CELL_WORDS = 8;
@@ -65,6 +68,7 @@ public final class FactValues {
             case KB -> kb(value, text);
             case WORDS -> roles(value, text);
             case BUILD -> build(value);
+            case NAME -> value.text(DOMAIN, "a domain such as corp.example");
         };
     }
 

@@ -49,6 +49,12 @@ public final class ColumnFindings {
 
     final Set<String> describedOtherwise = new HashSet<>();
 
+    /// By machine: the cells of a column that the user has declared to be domains, and of one that only has the
+    // heading.
+    final Map<String, String> domains = new HashMap<>();
+
+    final Map<String, String> likelyDomains = new HashMap<>();
+
     private @Nullable FleetInvalid unreadSchedule;
     private boolean onlyWithoutWindow;
 
@@ -85,6 +91,10 @@ public final class ColumnFindings {
 
     public void controllers(List<String> machines) {
         controllers.addAll(machines);
+    }
+
+    public void domain(String machine, String domain, boolean answered) {
+        (answered ? domains : likelyDomains).put(machine, domain);
     }
 
     public void describedOtherwise(String machine) {

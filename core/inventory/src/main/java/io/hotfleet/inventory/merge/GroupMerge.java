@@ -117,9 +117,7 @@ final class GroupMerge {
 
     /// Without the groups that have lost all but one machine to exclusions.
     List<MachineGroup> toList() {
-        return groups.values().stream()
-                .filter(group -> group.machines().size() >= MachineGroup.MACHINES_MIN)
-                .toList();
+        return groups.values().stream().filter(MachineGroup::hasEnoughMachines).toList();
     }
 
     /// Names that differ only in punctuation, such as "A+B" and "A&B", are numbered.
@@ -171,7 +169,7 @@ final class GroupMerge {
     private void requireSize(GroupRecord group, MachineGroup merged, Set<String> own) {
         boolean complete = group.members().stream()
                 .noneMatch(one -> lookup.find(one.name()).isEmpty());
-        if (complete && own.size() < MachineGroup.MACHINES_MIN) {
+        if (complete && own.size() < MachineGroup.machinesMin(group.name(), group.kind())) {
             throw group.place()
                     .invalid("names only one machine, " + String.join("", own) + "; a group needs at least "
                             + MachineGroup.MACHINES_MIN);

@@ -150,7 +150,15 @@ public final class Merge {
         List<Cluster> clusters = clusterMerge.clusters(described, assumptions(), lookup, groupMerge, nodesRequired);
         files.forEach(file -> groupMerge.read(file, clusterMerge::cluster));
         FailureGate gate = statedPolicy().failureGate();
-        controllers.group(described, groupMerge, conflicts, gate == null ? live.hasAutoGate() : gate.isAuto());
+        controllers.addDomains(described, groupMerge);
+        // Tables alone do not show the groups that a live fleet has.
+        boolean showsGroups = !selection.isOfLiveFleet() || files.stream().anyMatch(InventoryFile::isFleetFile);
+        controllers.group(
+                described,
+                groupMerge,
+                conflicts,
+                gate == null ? live.hasAutoGate() : gate.isAuto(),
+                selection.isOfSetup() && showsGroups);
         groupMerge.requireLimits();
         List<MachineGroup> groups = groupMerge.toList();
         ClusterRisks.ofAvailabilityGroups(clusters, groups).ifPresent(conflicts::add);

@@ -1,12 +1,14 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Spelling;
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Cluster;
+import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
@@ -22,8 +24,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class StatedServices {
 
-    private static final String CONTROLLERS = MachineGroup.Kind.DOMAIN_CONTROLLERS.word();
-
     private final List<Machine> machines;
     private final Map<String, List<String>> members = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -31,7 +31,10 @@ final class StatedServices {
         this.machines = machines;
         clusters.forEach(cluster -> members.put(cluster.name(), cluster.nodes()));
         groups.forEach(group -> members.put(group.name(), group.machines()));
-        members.putIfAbsent(CONTROLLERS, List.of());
+        members.putIfAbsent(ControllerDomains.NAME, List.of());
+        Fleet.controllerDomains(machines, groups)
+                .all()
+                .forEach(domain -> members.putIfAbsent(domain.service(), List.of()));
     }
 
     /// Any host can stop a service. A site or a rack matters only to one that spans several.

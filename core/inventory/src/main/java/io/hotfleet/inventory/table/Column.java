@@ -71,7 +71,7 @@ public sealed interface Column {
 
     static List<Column> all() {
         return Stream.<Column>concat(
-                        Stream.of(Other.values()), Fact.WRITTEN.stream().map(OfFact::new))
+                        Stream.of(Other.values()), Fact.OF_COLUMNS.stream().map(OfFact::new))
                 .toList();
     }
 

@@ -77,6 +77,7 @@ final class ColumnReview {
     private final ScheduleQuestion schedule;
     private final RestartOrder order;
     private final List<PlacementColumn> placements;
+    private final Optional<DomainColumn> domains;
 
     /// @param read the columns that have a meaning
     ColumnReview(
@@ -94,6 +95,7 @@ final class ColumnReview {
         this.schedule = new ScheduleQuestion(
                 layout, Stream.concat(read.stream(), ofTool.stream()).toList(), choices, inventory);
         this.placements = PlacementColumn.in(layout, choices);
+        this.domains = DomainColumn.in(layout.header(), choices);
         this.order = new RestartOrder(inventory, partners);
 
         for (int index = 0; index < layout.header().size(); index++) {
@@ -132,6 +134,7 @@ final class ColumnReview {
         for (PlacementColumn placement : placements) {
             placement.row(machine, line);
         }
+        domains.ifPresent(column -> column.row(machine, line, inventory.columns()));
         if (uses.containsValue(ColumnUse.ORDER)) {
             order.row(machine, slot);
         }

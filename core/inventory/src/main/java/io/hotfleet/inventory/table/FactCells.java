@@ -126,7 +126,7 @@ final class FactCells {
             if (exclusion != null) {
                 return new Result(FactSheet.EMPTY, exclusion, List.of(), List.of());
             }
-            for (Fact fact : Fact.WRITTEN) {
+            for (Fact fact : Fact.OF_COLUMNS) {
                 boolean special = fact == Fact.PRODUCT || fact == Fact.FIRMWARE || isBuild(fact);
                 if (!special && !text(fact).isEmpty()) {
                     put(fact, value(fact));

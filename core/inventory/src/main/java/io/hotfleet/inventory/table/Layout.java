@@ -416,7 +416,7 @@ public final class Layout {
     }
 
     private boolean hasOurFacts() {
-        long ownHeadings = Fact.WRITTEN.stream()
+        long ownHeadings = Fact.OF_COLUMNS.stream()
                 .filter(fact -> keys.contains(Headings.key(fact.json())))
                 .count();
         return ownHeadings >= OWN_HEADINGS_MIN

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.cluster;
 
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.message.Message;
@@ -53,6 +54,7 @@ public final class Dependencies {
     private final List<Group> groups;
     private final ServiceMap serviceMap;
     private final HostedMachines hosts;
+    private final ControllerDomains controllerDomains;
     private final Map<Integer, List<Tie>> tiesOfUnit;
     private final BitSet relatedMachines = new BitSet();
     private final BitSet relatedUnits = new BitSet();
@@ -103,6 +105,7 @@ public final class Dependencies {
     private Dependencies(Builder built, ServiceMap serviceMap, HostedMachines hosts) {
         this.serviceMap = serviceMap;
         this.hosts = hosts;
+        controllerDomains = built.controllerDomains;
         relatedMachines.or(hosts.machines());
         hosts.units().forEach(unit -> built.tiesOfUnit.putIfAbsent(unit, List.of()));
         ties = built.ties;
@@ -121,6 +124,10 @@ public final class Dependencies {
 
     public HostedMachines hosts() {
         return hosts;
+    }
+
+    public ControllerDomains controllerDomains() {
+        return controllerDomains;
     }
 
     /// Whether no machine is related to another.
@@ -314,6 +321,7 @@ public final class Dependencies {
         private final Map<Integer, Integer> serverOfCluster = new HashMap<>();
         private final List<Group> groups = new ArrayList<>();
         private final List<HostedMachines.Order> orders = new ArrayList<>();
+        private ControllerDomains controllerDomains = ControllerDomains.NONE;
 
         /// @param unit of the cluster. Without coordination its nodes are units of their own, and it has no votes
         public void witness(String cluster, int unit, List<Place> nodes, Place host) {
@@ -346,10 +354,17 @@ public final class Dependencies {
             }
         }
 
+        public void controllerDomains(ControllerDomains domains) {
+            controllerDomains = domains;
+        }
+
         /// After the groups. One covers a controller if it is meant for controllers, or has a second one.
-        public void controllers(List<Place> all) {
+        ///
+        /// @param standingAlone those that a group without other members covers
+        public void controllers(List<Place> all, Set<Place> standingAlone) {
             Set<Integer> numbers = all.stream().map(Place::machine).collect(Collectors.toSet());
             Set<Integer> covered = groups.stream()
+                    .filter(group -> group.spec().machines().size() > 1)
                     .filter(group -> group.spec().kind() == MachineGroup.Kind.DOMAIN_CONTROLLERS
                             || group.machines().stream()
                                             .filter(numbers::contains)
@@ -357,12 +372,14 @@ public final class Dependencies {
                                     > 1)
                     .flatMap(group -> group.machines().stream())
                     .collect(Collectors.toSet());
-            List<Place> uncovered =
-                    all.stream().filter(one -> !covered.contains(one.machine())).toList();
+            List<Place> uncovered = all.stream()
+                    .filter(one -> !covered.contains(one.machine()) && !standingAlone.contains(one))
+                    .toList();
             if (all.size() > 1 && !uncovered.isEmpty()) {
                 Tie toAll = Tie.of(WaitText.BOTH_CONTROLLERS.of(), all, Relation.CONTROLLER);
                 Tie toUncovered = Tie.of(WaitText.BOTH_CONTROLLERS.of(), uncovered, Relation.CONTROLLER);
-                all.forEach(one -> add(one, covered.contains(one.machine()) ? toUncovered : toAll));
+                all.forEach(
+                        one -> add(one, toUncovered.unitByMachine().containsKey(one.machine()) ? toAll : toUncovered));
             }
         }
 

@@ -89,7 +89,7 @@ public final class HostedMachines {
                     || allHosts.stream().anyMatch(other -> !loss.machines().contains(other.machine()));
             built.addStopped(host.machine(), loss, service -> !RestartException.mayStop(service, policy, hasOtherHost));
         }
-        map.services().forEach(built::addService);
+        map.takingTurns().forEach(built::addService);
         return built;
     }
 

@@ -30,7 +30,8 @@ public enum RestartException {
     /// A controller answers without a Cluster service, and one that stays down with its host counts as down.
     CONTROLLER,
     /// Nobody has asked for the group of controllers, so a forgotten one must not stop the others for good. One that
-    /// was never seen, is reported as stopped or has been down for a day is ignored while a third one is up.
+    /// was never seen, is reported as stopped or has been down for a day is ignored while a third one of its
+    /// domain is up.
     FORGOTTEN_CONTROLLER,
     /// Without the automatic gate, a controller waits only for one that is away with its host.
     CONTROLLERS_WITHOUT_GATE,
@@ -107,7 +108,7 @@ public enum RestartException {
             case GUEST_IS_OFF -> known.isGuest() && isNoTurn(absence, known) && known.isOff();
             case PARTNER_OF_GUEST_WITHOUT_AGENT -> absence == Absence.WITHOUT_AGENT && known.isGuest();
             case CONTROLLER ->
-                isController(relation) && (absence == Absence.OUTSIDE_CLUSTER || staysDownWithHost(absence, known));
+                isController(relation) && (absence == Absence.OUTSIDE_CLUSTER || countsAsDown(absence, known));
             case FORGOTTEN_CONTROLLER ->
                 relation == Relation.CONTROLLER && isForgotten(absence, known) && known.anotherControllerIsUp();
             case CONTROLLERS_WITHOUT_GATE -> relation == Relation.CONTROLLER_BESIDE_HOSTS && !isWithHost;
@@ -142,6 +143,11 @@ public enum RestartException {
 
     private static boolean staysDownWithHost(Absence absence, Circumstances known) {
         return absence == Absence.LATE_WITH_HOST && known.partnerIsDown();
+    }
+
+    /// A host ignores a partner without an agent, so for a host only the partner's own host shows that it is down.
+    private static boolean countsAsDown(Absence absence, Circumstances known) {
+        return staysDownWithHost(absence, known) && (!known.isGuest() || known.anotherControllerIsUp());
     }
 
     private static boolean isController(Relation relation) {

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.cluster;
 
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public record Service(
         @Nullable Votes votes,
         GroupLimits limits) {
     /// The name of the controllers that are known by their role.
-    public static final String CONTROLLERS = "domain-controllers";
+    public static final String CONTROLLERS = ControllerDomains.NAME;
 
     public Service(String name, Kind kind, List<Place> members, @Nullable Votes votes) {
         this(name, kind, members, votes, GroupLimits.NONE);
@@ -35,8 +36,14 @@ public record Service(
         /// A group that is meant for domain controllers, or has no other members.
         CONTROLLER_GROUP,
         CONTROLLERS_BY_ROLE,
+        /// The controllers of one of several domains. They take turns in their groups or by their role, not here.
+        DOMAIN,
         /// Without a minimum, it may mean no more than "not at once".
-        GENERAL_GROUP
+        GENERAL_GROUP;
+
+        public boolean isOfControllers() {
+            return this == CONTROLLER_GROUP || this == CONTROLLERS_BY_ROLE || this == DOMAIN;
+        }
     }
 
     /// @param cluster the number of its unit; 0 if it is only claimed

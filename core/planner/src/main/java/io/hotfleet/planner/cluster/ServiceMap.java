@@ -1,5 +1,7 @@
 package io.hotfleet.planner.cluster;
 
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +20,7 @@ public final class ServiceMap {
     public static final ServiceMap NONE = new ServiceMap(List.of(), Placements.NONE);
 
     private final List<Service> services;
+    private final List<Service> acrossDomains;
     private final Placements placements;
     private final Map<Integer, List<Service>> byMachine = new HashMap<>();
     private final Map<Integer, Service> byCluster = new HashMap<>();
@@ -28,9 +31,15 @@ public final class ServiceMap {
     public record Loss(Set<Integer> machines, Set<Integer> witnesses, List<Service> services) {}
 
     public ServiceMap(List<Service> services, Placements placements) {
+        this(services, List.of(), placements);
+    }
+
+    public ServiceMap(List<Service> services, List<Service> acrossDomains, Placements placements) {
         this.services = services;
+        this.acrossDomains = acrossDomains;
         this.placements = placements;
-        for (Service service : services) {
+        for (Service service :
+                Stream.concat(services.stream(), acrossDomains.stream()).toList()) {
             Stream.concat(service.participants().stream(), service.claimants().stream())
                     .distinct()
                     .forEach(place -> byMachine
@@ -53,7 +62,38 @@ public final class ServiceMap {
         return services;
     }
 
-    /// Those of which the machine is a member, a host of the witness or a claimant.
+    /// The groups of controllers, and their role, if they span several domains. Their members take turns, but do not
+    /// back each other up, so they are not among the [#services] and never stop.
+    public List<Service> acrossDomains() {
+        return acrossDomains;
+    }
+
+    /// Those whose members take turns and soak, and whose hosts do the same.
+    public List<Service> takingTurns() {
+        return Stream.concat(services.stream(), acrossDomains.stream())
+                .filter(service -> service.kind() != Service.Kind.DOMAIN)
+                .toList();
+    }
+
+    /// Adds a domain to `allowOutages` if that names `domain-controllers`, or a group with all its controllers.
+    public Policy allowingOutagesOfDomains(Policy policy) {
+        if (acrossDomains.isEmpty() || policy.allowOutages() == null) {
+            return policy;
+        }
+        List<String> allowed = new ArrayList<>(policy.allowOutages());
+        for (Service service : services) {
+            boolean isCovered = policy.allowsOutageOf(Service.CONTROLLERS)
+                    || acrossDomains.stream()
+                            .filter(group -> policy.allowsOutageOf(group.name()))
+                            .anyMatch(group -> group.members().containsAll(service.members()));
+            if (service.kind() == Service.Kind.DOMAIN && isCovered && !policy.allowsOutageOf(service.name())) {
+                allowed.add(service.name());
+            }
+        }
+        return policy.with(PolicySetting.ALLOW_OUTAGES, allowed);
+    }
+
+    /// Those of which the machine is a member, a host of the witness or a claimant, including [#acrossDomains].
     public List<Service> servicesOf(int machine) {
         return byMachine.getOrDefault(machine, List.of());
     }
@@ -109,6 +149,7 @@ public final class ServiceMap {
         Set<Service> affected = new LinkedHashSet<>();
         loss.machines().forEach(machine -> affected.addAll(servicesOf(machine)));
         loss.witnesses().stream().map(byCluster::get).filter(Objects::nonNull).forEach(affected::add);
+        acrossDomains.forEach(affected::remove);
         return affected;
     }
 

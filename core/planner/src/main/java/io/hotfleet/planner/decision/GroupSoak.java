@@ -41,7 +41,9 @@ record GroupSoak(
         Dependencies dependencies = rules.related().dependencies();
         long end = 0;
         for (Service service : dependencies.serviceMap().servicesOf(member.number())) {
-            end = Math.max(end, endIn(service, member, minute));
+            if (service.kind() != Service.Kind.DOMAIN) {
+                end = Math.max(end, endIn(service, member, minute));
+            }
         }
         for (HostedMachines.Stake stake : dependencies.hosts().stakes(member.number())) {
             if (stake.via().machine() != member.number()) {

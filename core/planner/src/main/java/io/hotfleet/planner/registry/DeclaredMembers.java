@@ -178,7 +178,7 @@ final class DeclaredMembers {
                 throw new InvalidInput(
                         "/keepEdits", "remove %s from the new cluster %s in the files".formatted(name, spec.cluster()));
             }
-            spec = new MachineSpec(name, spec.told(), spec.roles(), listing.name(), null, spec.source());
+            spec = spec.in(listing.name(), null);
             undeclaredClusters.remove(listing.name());
         } else if (listing != null && spec.cluster() == null && !removesNodesOf(listing)) {
             if (!declared.isPartial() || statedClusters.contains(listing.name())) {
@@ -219,15 +219,7 @@ final class DeclaredMembers {
         }
         if (machine == null) {
             schedules.requireCurrent(name, spec.window());
-            membership.add(
-                    new MachineSpec(
-                            name,
-                            spec.told(),
-                            spec.roles(),
-                            spec.cluster(),
-                            ringWindows.own(name, spec.window()),
-                            spec.source()),
-                    stated.fingerprint());
+            membership.add(spec.in(spec.cluster(), ringWindows.own(name, spec.window())), stated.fingerprint());
             changes.add(Subject.MACHINE, Action.ADD, name);
         } else {
             compareProduct(stated, compareSettings(machine, spec), Objects.requireNonNull(nodes.get(machine.number())));
@@ -310,7 +302,7 @@ final class DeclaredMembers {
                     "%s is a node of cluster %s, and cannot have another window. To change the cluster's window, name the cluster in the file; to take the node out of it, add --prune."
                             .formatted(spec.name(), cluster.name()));
         }
-        return new MachineSpec(spec.name(), spec.told(), spec.roles(), cluster.name(), null, spec.source());
+        return spec.in(cluster.name(), null);
     }
 
     /// Returns the machine as it is afterwards.

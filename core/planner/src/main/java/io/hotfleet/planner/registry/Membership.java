@@ -113,7 +113,8 @@ public final class Membership {
                 spec.source() == null ? null : spec.source().text(),
                 entry.start().unknownSince(),
                 MachineClaim.NONE,
-                ReportedHardware.UNKNOWN);
+                ReportedHardware.UNKNOWN,
+                spec.domain());
         edit.newMachines.add(new Roster.Arrival(machine, entry.start(), listed, fingerprint));
         return entry.machine();
     }
@@ -133,7 +134,13 @@ public final class Membership {
             List<String> roles,
             @Nullable String cluster,
             @Nullable String product,
-            @Nullable String hardwareId) {
+            @Nullable String hardwareId,
+            @Nullable String domain) {
+        public Reported(
+                List<String> roles, @Nullable String cluster, @Nullable String product, @Nullable String hardwareId) {
+            this(roles, cluster, product, hardwareId, null);
+        }
+
         public Reported(List<String> roles, @Nullable String cluster, @Nullable String product) {
             this(roles, cluster, product, null);
         }
@@ -152,6 +159,9 @@ public final class Membership {
                         .replacedBy(isListed ? null : facts.cluster(), isOtherProduct ? facts.product() : null));
         if (facts.hardwareId() != null) {
             now = now.with(now.hardware().withId(facts.hardwareId()));
+        }
+        if (facts.domain() != null) {
+            now = now.inDomain(facts.domain());
         }
         if (machine.reportsRole(MachineRole.HYPER_V) && !now.reportsRole(MachineRole.HYPER_V)) {
             now = now.with(now.hardware().withoutHypervisor());

@@ -4,6 +4,7 @@ import io.hotfleet.domain.apply.Change.Action;
 import io.hotfleet.domain.apply.Change.Subject;
 import io.hotfleet.domain.apply.Changes;
 import io.hotfleet.domain.apply.NextUpdate;
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -103,6 +104,7 @@ public record ResultingFleet(
                 .with(PolicySetting.PLACEMENTS, policy().placements())
                 .with(PolicySetting.ALLOW_OUTAGES, policy().allowOutages()));
         HostedMachines hosts = topology.dependencies().hosts();
+        ControllerDomains controllers = topology.dependencies().controllerDomains();
         return topology.units()
                 .map(unit -> new RingUnit(
                         unit.name(),
@@ -111,6 +113,7 @@ public record ResultingFleet(
                         unit.window(),
                         kept.applyAsInt(unit.number()),
                         unit.members().stream().anyMatch(member -> !hosts.isHeld(member.number()))))
+                .map(unit -> unit.sparing(controllers))
                 .toList();
     }
 

@@ -136,7 +136,7 @@ record Affected(
             case CLUSTER -> service.members().contains(via) ? Relation.PEER : Relation.WITNESS;
             case CLAIMED_CLUSTER -> Relation.FELLOW_CLAIMANT;
             case AVAILABILITY_GROUP, CONTROLLER_GROUP, GENERAL_GROUP -> Relation.GROUP;
-            case CONTROLLERS_BY_ROLE -> Relation.CONTROLLER;
+            case CONTROLLERS_BY_ROLE, DOMAIN -> Relation.CONTROLLER;
         };
     }
 

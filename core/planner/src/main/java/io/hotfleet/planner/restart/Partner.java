@@ -169,7 +169,19 @@ record Partner(
                 .filter(other ->
                         other.machine() != link.machine() && other.relation() != Relation.CONTROLLER_BESIDE_HOSTS)
                 .filter(other -> member(other).roles().contains(MachineRole.DOMAIN_CONTROLLER))
+                .filter(this::isOfSameDomain)
                 .anyMatch(this::isServingController);
+    }
+
+    private boolean isOfSameDomain(Link third) {
+        String own = units.apply(affected.via().unit())
+                .unit()
+                .member(affected.via().machine())
+                .name();
+        return rules.related()
+                .dependencies()
+                .controllerDomains()
+                .standsIn(member(third).name(), own, member(link).name());
     }
 
     private boolean isServingController(Link other) {

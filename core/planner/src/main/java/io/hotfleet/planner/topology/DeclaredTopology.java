@@ -7,11 +7,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// The [Topology] of files, for callers that need their services, placements and order, but run no engine.
 @NullMarked
 public final class DeclaredTopology {
-    public record Server(String name, String product, List<String> roles) {}
+    /// @param domain its fact `domain`
+    public record Server(
+            String name,
+            String product,
+            List<String> roles,
+            @Nullable String domain) {}
 
     private DeclaredTopology() {}
 
@@ -29,6 +35,7 @@ public final class DeclaredTopology {
             Server server = servers.get(number - 1);
             int unit = unitOfNode.getOrDefault(server.name(), clusters.size() + number);
             builder.machine(number, server.name(), unit, server.product(), String.join(",", server.roles()));
+            builder.domain(number, server.domain());
         }
         for (int unit = 1; unit <= clusters.size(); unit++) {
             ClusterLayout cluster = clusters.get(unit - 1);

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,26 +62,27 @@ final class DependencyResolver {
     }
 
     /// Call it once, before [#resolve].
-    ServiceMap services(List<MachineGroup> groups, List<Place> controllers, VmMatcher reports) {
+    ServiceMap services(List<MachineGroup> groups, ControllerServices controllers, VmMatcher reports) {
         Placements placements = placements(reports);
         Map<Integer, List<Place>> witnessCarriers = witnessCarriers(placements);
         clusters.forEach(cluster -> addCluster(cluster, witnessCarriers.getOrDefault(cluster.unit(), List.of())));
         claimants.byCluster().forEach(this::addClaimed);
-        Set<Place> isController = Set.copyOf(controllers);
+        Set<Place> isController = Set.copyOf(controllers.withRole());
         groups.stream()
                 .sorted(Comparator.comparing(MachineGroup::name))
                 .forEach(group -> addGroup(group, isController));
-        addControllers(controllers);
-        return new ServiceMap(List.copyOf(services), placements);
+        List<Service> acrossDomains = controllers.addTo(services);
+        return new ServiceMap(List.copyOf(services), acrossDomains, placements);
     }
 
     void order(List<Place> first, List<Place> then) {
         builder.order(first, then);
     }
 
-    Dependencies resolve(ServiceMap map, HostedMachines hosts, List<Place> controllers) {
+    Dependencies resolve(ServiceMap map, HostedMachines hosts, ControllerServices controllers) {
+        builder.controllerDomains(controllers.domains());
         if (policy.hasAutoGate() && policy.coordinated()) {
-            builder.controllers(controllers);
+            builder.controllers(controllers.withRole(), controllers.standingAlone());
         }
         claimants
                 .byCluster()
@@ -201,18 +201,6 @@ final class DependencyResolver {
                 };
         if (members.size() > 1) {
             services.add(new Service(group.name(), kind, members, null, group.limits()));
-        }
-    }
-
-    private void addControllers(List<Place> controllers) {
-        Set<Place> grouped = new HashSet<>();
-        for (Service service : services) {
-            if (service.kind() == Service.Kind.CONTROLLER_GROUP) {
-                grouped.addAll(service.members());
-            }
-        }
-        if (controllers.size() > 1 && !grouped.containsAll(controllers)) {
-            services.add(new Service(Service.CONTROLLERS, Service.Kind.CONTROLLERS_BY_ROLE, controllers, null));
         }
     }
 

@@ -34,6 +34,10 @@ final class MachineIndex {
         return new Place(machine, unitOf[machine]);
     }
 
+    String name(Place place) {
+        return names.of(place.machine());
+    }
+
     Optional<Place> exactly(String name) {
         int machine = names.find(name);
         return machine == 0 ? Optional.empty() : Optional.of(place(machine));

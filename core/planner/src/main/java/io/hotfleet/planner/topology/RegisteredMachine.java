@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param window as [MaintenanceWindow#text]; null if it has none or uses that of its cluster
 /// @param source as [UpdateSource#text]; null if unknown
 /// @param unknownSince see [Member#unknownSince]
+/// @param domain its fact `domain`; null if unknown
 @NullMarked
 public record RegisteredMachine(
         int number,
@@ -24,7 +25,8 @@ public record RegisteredMachine(
         @Nullable String source,
         long unknownSince,
         MachineClaim claim,
-        ReportedHardware hardware) {
+        ReportedHardware hardware,
+        @Nullable String domain) {
     public List<String> roleList() {
         return roles.isEmpty() ? List.of() : List.of(roles.split(","));
     }
@@ -36,7 +38,18 @@ public record RegisteredMachine(
 
     public RegisteredMachine with(String roles, @Nullable String window, @Nullable String source) {
         return new RegisteredMachine(
-                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, claim, hardware);
+                number,
+                unit,
+                name,
+                product,
+                roles,
+                reportedRoles,
+                window,
+                source,
+                unknownSince,
+                claim,
+                hardware,
+                domain);
     }
 
     public RegisteredMachine reporting(List<String> all) {
@@ -46,7 +59,7 @@ public record RegisteredMachine(
                 .sorted()
                 .toList());
         return new RegisteredMachine(
-                number, unit, name, product, roles, further, window, source, unknownSince, claim, hardware);
+                number, unit, name, product, roles, further, window, source, unknownSince, claim, hardware, domain);
     }
 
     public RegisteredMachine with(Registration.Start start) {
@@ -61,26 +74,54 @@ public record RegisteredMachine(
                 source,
                 start.unknownSince(),
                 claim,
-                hardware);
+                hardware,
+                domain);
     }
 
     public RegisteredMachine with(MachineClaim now) {
         return new RegisteredMachine(
-                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, now, hardware);
+                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, now, hardware, domain);
     }
 
     public RegisteredMachine movedTo(int nowUnit, @Nullable String nowWindow) {
         return new RegisteredMachine(
-                number, nowUnit, name, product, roles, reportedRoles, nowWindow, source, unknownSince, claim, hardware);
+                number,
+                nowUnit,
+                name,
+                product,
+                roles,
+                reportedRoles,
+                nowWindow,
+                source,
+                unknownSince,
+                claim,
+                hardware,
+                domain);
     }
 
     public RegisteredMachine running(String nowProduct) {
         return new RegisteredMachine(
-                number, unit, name, nowProduct, roles, reportedRoles, window, source, unknownSince, claim, hardware);
+                number,
+                unit,
+                name,
+                nowProduct,
+                roles,
+                reportedRoles,
+                window,
+                source,
+                unknownSince,
+                claim,
+                hardware,
+                domain);
     }
 
     public RegisteredMachine with(ReportedHardware now) {
         return new RegisteredMachine(
-                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, claim, now);
+                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, claim, now, domain);
+    }
+
+    public RegisteredMachine inDomain(String now) {
+        return new RegisteredMachine(
+                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, claim, hardware, now);
     }
 }

@@ -55,12 +55,13 @@ final class RingUnits extends AbstractList<RingUnit> {
         }
         boolean cluster = units.clusters().has(unit);
         return new RingUnit(
-                cluster ? units.clusters().of(unit) : servers.getFirst().name(),
-                cluster,
-                servers,
-                units.windows().get(units.windowOf()[unit]),
-                kept.applyAsInt(unit),
-                canRestart);
+                        cluster ? units.clusters().of(unit) : servers.getFirst().name(),
+                        cluster,
+                        servers,
+                        units.windows().get(units.windowOf()[unit]),
+                        kept.applyAsInt(unit),
+                        canRestart)
+                .sparing(machines.controllers());
     }
 
     /// The machines of the units at these positions.

@@ -2,6 +2,7 @@ package io.hotfleet.planner.topology;
 
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.catalog.UpdateSource;
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.ring.RingAssignment;
@@ -72,7 +73,8 @@ public final class Topology {
             List<Kind> kinds,
             boolean predatesReportedRoles,
             SortedMap<Integer, MachineClaim> claims,
-            HostedMachines hosts) {
+            HostedMachines hosts,
+            ControllerDomains controllers) {
         boolean has(int number) {
             return names.has(number);
         }

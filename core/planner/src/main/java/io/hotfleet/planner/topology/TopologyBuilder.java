@@ -43,6 +43,7 @@ public final class TopologyBuilder {
     private final List<MaintenanceWindow> windows = new ArrayList<>();
     private final Map<String, Integer> placeOfWindow = new HashMap<>();
     private final Map<String, Set<String>> roleSets = new HashMap<>();
+    private final Map<String, String> domains = new HashMap<>();
     private final Map<Integer, Integer> keptRings = new HashMap<>();
     private final List<DependencyResolver.ListedCluster> clusters = new ArrayList<>();
     private final List<MachineGroup> groups = new ArrayList<>();
@@ -88,6 +89,15 @@ public final class TopologyBuilder {
                     kind.clusteredRoles(),
                     kind.source(),
                     kind.unknownSince()));
+        }
+    }
+
+    /// After the machine.
+    ///
+    /// @param domain its fact `domain`; null if that is unknown
+    public void domain(int number, String domain) {
+        if (domain != null) {
+            domains.put(names.of(number), domain);
         }
     }
 
@@ -201,11 +211,12 @@ public final class TopologyBuilder {
 
         MachineIndex index = new MachineIndex(names, unitOf);
         DependencyResolver dependencies = new DependencyResolver(index, clusters, claims.claimants(index), policy);
-        List<Dependencies.Place> controllers = withRole(MachineRole.DOMAIN_CONTROLLER, index);
+        ControllerServices controllers =
+                new ControllerServices(index, withRole(MachineRole.DOMAIN_CONTROLLER, index), groups, domains);
         ServiceMap services = dependencies.services(groups, controllers, vms);
         List<Dependencies.Place> hypervisors = new ArrayList<>(withRole(MachineRole.HYPER_V, index));
         vms.hosts().map(index::place).forEach(hypervisors::add);
-        HostedMachines hosts = HostedMachines.of(services, policy, hypervisors);
+        HostedMachines hosts = HostedMachines.of(services, services.allowingOutagesOfDomains(policy), hypervisors);
         Machines machines = new Machines(
                 names,
                 unitOf,
@@ -213,7 +224,8 @@ public final class TopologyBuilder {
                 List.copyOf(kinds),
                 predatesReportedRoles,
                 claims.open(machine -> kinds.get(kindOf[machine]).product()),
-                hosts);
+                hosts,
+                controllers.domains());
         int[] starts = starts();
         Units units = new Units(
                 clusterNames,

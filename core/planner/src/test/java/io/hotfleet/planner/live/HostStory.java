@@ -8,6 +8,7 @@ import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.registry.Membership;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,6 +45,12 @@ abstract class HostStory extends FleetStory {
     void place(String host, String... guests) {
         fleet.setPolicy(
                 present().with(PolicySetting.PLACEMENTS, List.of(Placement.on(host, List.of(guests), List.of()))));
+    }
+
+    void reportDomain(String domain, String... controllers) {
+        for (String controller : controllers) {
+            fleet.reportFacts(number(controller), new Membership.Reported(List.of(), null, null, null, domain));
+        }
     }
 
     Policy present() {

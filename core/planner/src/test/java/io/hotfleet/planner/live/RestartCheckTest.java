@@ -113,7 +113,7 @@ class RestartCheckTest {
                             && question.of(GUEST) == state
                             && !isWithHost;
                 case A_FORGOTTEN_CONTROLLER_IS_IGNORED_WHILE_A_THIRD_IS_UP ->
-                    layout == Layout.CONTROLLERS
+                    (layout == Layout.CONTROLLERS || (layout == Layout.TWO_DOMAINS && name.equals(THIRD)))
                             && isForgotten(question, name)
                             && isUp(question, name.equals(THIRD) ? PARTNER : THIRD);
                 case THE_FIRST_IN_AN_ORDER_DOES_NOT_NEED_THE_LATER_ONE ->
@@ -318,7 +318,7 @@ class RestartCheckTest {
             }
             case FARM, TWO_OF_THREE ->
                 states.put(THIRD, EnumSet.of(State.UP, State.RESTARTING, State.DOWN, State.NEVER_SEEN));
-            case CONTROLLERS ->
+            case CONTROLLERS, TWO_DOMAINS ->
                 states.put(
                         THIRD,
                         EnumSet.of(State.UP, State.RESTARTING, State.DOWN, State.DOWN_FOR_A_DAY, State.NEVER_SEEN));

@@ -47,6 +47,8 @@ final class SmallEstate extends HostStory {
         GROUP_WITHOUT_HEARTBEATS,
         /// Three of them, which only their role ties.
         CONTROLLERS,
+        /// The same, but the third one is of another domain.
+        TWO_DOMAINS,
         PARTNER_COMES_FIRST,
         PARTNER_COMES_LATER,
         /// The guest claims the declared cluster of the partner and the third machine.
@@ -128,7 +130,7 @@ final class SmallEstate extends HostStory {
     private void register() {
         heartbeatSeconds = layout == Layout.GROUP_WITHOUT_HEARTBEATS ? null : heartbeatSeconds;
         switch (layout) {
-            case CONTROLLERS -> create(AUTO);
+            case CONTROLLERS, TWO_DOMAINS -> create(AUTO);
             case PARTNER_COMES_FIRST -> create("'order': [{'first': ['partner'], 'then': ['guest']}]");
             case PARTNER_COMES_LATER -> create("'order': [{'first': ['guest'], 'then': ['partner']}]");
             default -> create();
@@ -151,6 +153,12 @@ final class SmallEstate extends HostStory {
             case CONTROLLERS -> {
                 roles = List.of("domain-controller");
                 add(null, GUEST, PARTNER, THIRD);
+            }
+            case TWO_DOMAINS -> {
+                roles = List.of("domain-controller");
+                add(null, GUEST, PARTNER, THIRD);
+                reportDomain("corp.example", GUEST, PARTNER);
+                reportDomain("shop.example", THIRD);
             }
             case PARTNER_COMES_FIRST, PARTNER_COMES_LATER -> add(null, GUEST, PARTNER);
             case GUEST_CLAIMS -> {

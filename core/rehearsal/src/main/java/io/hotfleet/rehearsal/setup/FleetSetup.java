@@ -12,6 +12,7 @@ import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -424,14 +425,9 @@ public record FleetSetup(
             notes.add(SetupText.NO_SERVER_IS_PILOT.of());
         }
         FleetRings ringOf = new FleetRings(result, FleetRings.DEFAULT_SEED, machine -> RingUnit.Takes.UNKNOWN);
-        List<Integer> controllers = IntStream.range(0, result.machines().size())
-                .filter(i -> ScheduledRings.isController(result.machines().get(i)))
-                .boxed()
-                .toList();
-        if (!controllers.isEmpty() && controllers.stream().allMatch(i -> ringOf.stated(i) <= policy.lastPilotRing())) {
-            notes.add(SetupText.CONTROLLERS_ARE_PILOTS.of(ChangeWords.names(controllers.stream()
-                    .map(i -> result.machines().get(i).name())
-                    .toList())));
+        List<String> untested = untestedControllers(result, ringOf);
+        if (!untested.isEmpty()) {
+            notes.add(SetupText.CONTROLLERS_ARE_PILOTS.of(ChangeWords.names(untested)));
         }
         List<MaintenanceWindow> answered = Stream.of(window, testWindow)
                 .filter(Objects::nonNull)
@@ -452,7 +448,20 @@ public record FleetSetup(
         return notes;
     }
 
-    /// Those that `apply` will print.
+    /// Those of the domains that have all their controllers in the pilot rings.
+    private static List<String> untestedControllers(Fleet result, FleetRings ringOf) {
+        Set<String> pilots = IntStream.range(0, result.machines().size())
+                .filter(i -> ringOf.stated(i) <= result.policy().lastPilotRing())
+                .mapToObj(i -> result.machines().get(i).name())
+                .collect(Collectors.toSet());
+        return result.controllerDomains().all().stream()
+                .map(ControllerDomains.Domain::controllers)
+                .filter(pilots::containsAll)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /// Those that `apply` will print, and the one about single controllers.
     private static List<Diagnostic> warnings(Written written, Context context) {
         Catalogue catalogue = context.vendor().catalogue();
         Fleet result = InstalledBuilds.recognised(PatchLevels.unknown(written.fleet()), catalogue, context.now());
@@ -462,6 +471,7 @@ public record FleetSetup(
                         context.plans().hasOmitted()
                                 ? List.of(Diagnostic.of(DiagnosticCode.PLAN_OMITTED))
                                 : List.<Diagnostic>of(),
+                        result.controllerDomains().warning().stream().toList(),
                         assessment.diagnostics(),
                         assessment.rings(FleetRings.DEFAULT_SEED).warnings(),
                         InstallerWarnings.notImported(result, catalogue, context.now()),
@@ -560,12 +570,7 @@ public record FleetSetup(
                         hasGroups ? null : window,
                         "hotpatching",
                         hotpatching == null ? null : hotpatching.word()));
-        MachineGroup.Kind kind = MachineGroup.Kind.DOMAIN_CONTROLLERS;
-        List<String> controllers = controllers(tables);
-        List<MachineGroup> groups = new ArrayList<>(services.groups(tables, testServers));
-        if (!controllers.isEmpty()) {
-            groups.addFirst(new MachineGroup(kind.word(), kind, controllers));
-        }
+        List<MachineGroup> groups = services.groups(tables, testServers);
         text.section("clusters", services.clusters(tables));
         text.groups(groups);
         return text.toString();
@@ -591,11 +596,12 @@ public record FleetSetup(
                 .collect(Collectors.toSet());
     }
 
+    /// Those that have a partner.
     private static List<String> controllers(Fleet tables) {
-        List<String> found = tables.machines().stream()
-                .filter(ScheduledRings::isController)
+        ControllerDomains domains = tables.controllerDomains();
+        return tables.machines().stream()
                 .map(Machine::name)
+                .filter(name -> domains.isController(name) && !domains.isCertainlySole(name))
                 .toList();
-        return found.size() < MachineGroup.MACHINES_MIN ? List.of() : found;
     }
 }

@@ -93,6 +93,7 @@ final class ScheduleCheck {
                 .with(Map.of(
                         Fact.PRODUCT, machine.facts().product(),
                         Fact.ROLES, machine.facts().value(Fact.ROLES),
+                        Fact.DOMAIN, machine.facts().value(Fact.DOMAIN),
                         Fact.LICENCE, "disabled",
                         Fact.VBS, "off",
                         Fact.KB, PatchLevel.UP_TO_DATE.word())));

@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal.setup;
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.fleet.NamePatterns;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -57,6 +58,7 @@ final class ScheduledRings {
     private final FleetSetup answers;
     private final Policy base;
     private final Set<String> controllers;
+    private final ControllerDomains domains;
     private final RingLayout layout;
     private final List<Machine> machines;
     /// The machines of each patch group, with the test groups first.
@@ -72,6 +74,7 @@ final class ScheduledRings {
         this.answers = answers;
         this.base = base;
         this.controllers = Set.copyOf(controllers);
+        this.domains = tables.controllerDomains();
         this.layout = new RingLayout(month);
         this.machines = tables.machines();
         Map<String, String> groupOf = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -281,7 +284,7 @@ final class ScheduledRings {
         return groups;
     }
 
-    /// A group that has every domain controller goes first only if its number says so, or no other group can.
+    /// A group that has all controllers of a domain goes first only if its number says so, or no other group can.
     private List<String> possiblePilots(List<String> groups) {
         List<String> spare = groups.stream()
                 .filter(group -> !hasAllControllers(Objects.requireNonNull(members.get(group))))
@@ -291,37 +294,36 @@ final class ScheduledRings {
     }
 
     private boolean hasAllControllers(List<Machine> servers) {
-        long count = servers.stream().filter(ScheduledRings::isController).count();
-        return count > 0
-                && count
-                        == machines.stream()
-                                .filter(ScheduledRings::isController)
-                                .count();
+        Set<String> names = servers.stream().map(Machine::name).collect(Collectors.toSet());
+        return domains.all().stream().anyMatch(domain -> names.containsAll(domain.controllers()));
     }
 
     static boolean isController(Machine machine) {
         return machine.facts().roles().contains(MachineRole.DOMAIN_CONTROLLER);
     }
 
-    /// The servers with the earliest window. If every domain controller is among them, only the first of several
-    /// stays, because a bad update must not reach them all untested.
+    /// The servers with the earliest window. If all controllers of a domain are among them, only the first of
+    /// several stays, because a bad update must not reach them all untested.
     private Set<String> pilotsByWindow(List<Slot> slots) {
         Set<String> names = upToFirstServer(slots);
         List<Machine> earliest = machines.stream()
                 .filter(machine -> names.contains(machine.name()))
                 .toList();
-        if (slots.size() > 1 && hasAllControllers(earliest)) {
-            List<Machine> all =
-                    earliest.stream().filter(ScheduledRings::isController).toList();
-            Set<String> waiting = all.stream()
-                    .skip(all.size() > 1 ? 1 : 0)
-                    .map(ScheduledRings::unit)
-                    .collect(Collectors.toSet());
-            earliest.stream()
-                    .filter(machine -> waiting.contains(unit(machine)))
-                    .map(Machine::name)
-                    .forEach(names::remove);
+        Set<String> spared = new HashSet<>();
+        for (ControllerDomains.Domain domain : domains.all()) {
+            List<String> all = domain.controllers();
+            if (slots.size() > 1 && names.containsAll(all)) {
+                spared.addAll(all.subList(all.size() > 1 ? 1 : 0, all.size()));
+            }
         }
+        Set<String> waiting = earliest.stream()
+                .filter(machine -> spared.contains(machine.name()))
+                .map(ScheduledRings::unit)
+                .collect(Collectors.toSet());
+        earliest.stream()
+                .filter(machine -> waiting.contains(unit(machine)))
+                .map(Machine::name)
+                .forEach(names::remove);
         return names;
     }
 
@@ -361,11 +363,11 @@ final class ScheduledRings {
                 .noneMatch(i -> isServer(machines.get(i)) && pilotRings.contains(rings.of(i)));
     }
 
-    /// The server whose failure is likely to affect the fewest others. It is never the only domain controller.
+    /// The server whose failure is likely to affect the fewest others. It is never a domain's only controller.
     private Optional<String> spareServer() {
         return machines.stream()
                 .filter(ScheduledRings::isServer)
-                .filter(server -> !isController(server) || !hasAllControllers(List.of(server)))
+                .filter(server -> !domains.isSole(server.name()))
                 .min(Comparator.comparing(
                                 (Machine server) -> server.facts().roles().contains(MachineRole.HYPER_V))
                         .thenComparing(server -> controllers.contains(server.name()))

@@ -79,7 +79,8 @@ public final class PlannerInput {
                 .map(machine -> new DeclaredTopology.Server(
                         machine.name(),
                         machine.facts().product(),
-                        machine.facts().roles()))
+                        machine.facts().roles(),
+                        machine.facts().domain()))
                 .toList();
     }
 
@@ -165,7 +166,8 @@ public final class PlannerInput {
                     roles.computeIfAbsent(facts, Facts::roles),
                     machine.cluster(),
                     machine.cluster() == null ? window(machine.window(), windows) : null,
-                    UpdateSource.parse(facts.updateSource())));
+                    UpdateSource.parse(facts.updateSource()),
+                    facts.domain()));
         }
     }
 

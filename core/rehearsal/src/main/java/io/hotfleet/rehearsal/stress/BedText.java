@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal.stress;
 import static io.hotfleet.inventory.setup.FleetText.fields;
 
 import io.hotfleet.domain.Product;
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
@@ -172,10 +173,24 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
                 votes ? null : 0,
                 "roles",
                 role(server).map(List::of).orElse(null),
+                "domain",
+                bed.members().contains(server.name()) ? sharedDomain() : null,
                 "runsOn",
                 staysOn.orElse(null),
                 "migrates",
                 staysOn.isPresent() ? false : null);
+    }
+
+    /// The controllers of a subject are of one domain. Null unless their DNS names would suggest several.
+    private @Nullable String sharedDomain() {
+        boolean areControllers = bed.groups().stream()
+                .anyMatch(group -> group.kind() == MachineGroup.Kind.DOMAIN_CONTROLLERS
+                        && group.name().equals(bed.name()));
+        List<String> suffixes = names(bed.members()).stream()
+                .flatMap(member -> ControllerDomains.suffix(member).stream())
+                .distinct()
+                .toList();
+        return areControllers && suffixes.size() > 1 ? suffixes.getFirst() : null;
     }
 
     private Optional<String> role(TestBed.Server server) {
@@ -214,6 +229,9 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
                         bed.clusters().stream().map(Cluster::name),
                         bed.groups().stream().map(MachineGroup::name))
                 .filter(policy::allowsOutageOf)
+                .map(name -> bed.kind() == TestBed.Kind.CONTROLLERS && name.equals(bed.name())
+                        ? ControllerDomains.NAME
+                        : name)
                 .toList();
         return policy.with(PolicySetting.RINGS, rings)
                 .with(PolicySetting.ALLOW_OUTAGES, mayStop.isEmpty() ? null : names(mayStop))

@@ -226,7 +226,9 @@ public final class FleetStress {
                         cluster.storageSpacesDirect() && files.assumptions().storageResync() == null)
                 .limit(1)
                 .map(cluster -> Diagnostic.of(DiagnosticCode.STORAGE_RESYNC_NOT_ASSUMED, cluster.name()));
-        return Assessment.sorted(
-                Stream.concat(pools, files.diagnostics().stream()).toList());
+        Stream<Diagnostic> soleControllers = files.controllerDomains().warning().stream();
+        return Assessment.sorted(Stream.of(soleControllers, pools, files.diagnostics().stream())
+                .flatMap(some -> some)
+                .toList());
     }
 }

@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal.stress;
 import io.hotfleet.assessment.Assessment;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Assumptions.Span;
+import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
@@ -48,9 +49,10 @@ final class TestBeds {
 
     TestBeds(StressedFleet fleet, Assessment assessment, boolean withFreezes) {
         this.fleet = fleet;
-        this.policy = nightPolicy(fleet.files().policy(), withFreezes);
         this.topology = fleet.topology();
         this.model = topology.dependencies();
+        this.policy = nightPolicy(
+                model.serviceMap().allowingOutagesOfDomains(fleet.files().policy()), withFreezes);
         this.domains = new BedDomains(topology, fleet.clusters());
         this.servers = BedServers.of(fleet, assessment);
         for (Cluster cluster : fleet.clusters()) {
@@ -110,13 +112,29 @@ final class TestBeds {
     }
 
     private TestBed.Kind kind(MachineGroup group) {
-        if (is(group, Service.Kind.CONTROLLERS_BY_ROLE)
-                && !fleet.files().groups().contains(group)) {
+        boolean isTiedByRole = is(group, Service.Kind.CONTROLLERS_BY_ROLE) || is(group, Service.Kind.DOMAIN);
+        if (isTiedByRole && !isKeptApart(group)) {
             return TestBed.Kind.CONTROLLERS;
         }
         return group.kind() == MachineGroup.Kind.AVAILABILITY_GROUP
                 ? TestBed.Kind.AVAILABILITY_GROUP
                 : TestBed.Kind.GROUP;
+    }
+
+    private boolean isKeptApart(MachineGroup controllers) {
+        return fleet.files().groups().contains(controllers)
+                || (is(controllers, Service.Kind.DOMAIN)
+                        && fleet.files().groups().stream()
+                                .anyMatch(group -> group.machines().containsAll(controllers.machines())));
+    }
+
+    /// Whether the subject is made of controllers, of which some may belong to another domain.
+    boolean assumesOneDomain(TestBed bed) {
+        ControllerDomains controllers = model.controllerDomains();
+        return bed.kind() != TestBed.Kind.CLUSTER
+                && bed.members().stream().allMatch(controllers::isController)
+                && bed.members().stream()
+                        .anyMatch(member -> controllers.domainOf(member).isEmpty());
     }
 
     private TestBed bed(String name, TestBed.Kind kind, List<String> members, List<String> further) {

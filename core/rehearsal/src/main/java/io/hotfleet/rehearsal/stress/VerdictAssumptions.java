@@ -30,6 +30,9 @@ record VerdictAssumptions(StressedFleet fleet) {
                             ? StressText.STRESS_SEPARATE_HOSTS.of()
                             : StressText.STRESS_OWN_HOSTS.of(names(unplaced), unplaced.size())));
         }
+        if (subject.beds().assumesOneDomain(bed)) {
+            all.add(Assumption.of("one-domain", StressText.STRESS_ONE_DOMAIN.of()));
+        }
         if (needsAntiAffinity(bed, hosts)) {
             all.add(Assumption.of("anti-affinity", StressText.STRESS_ANTI_AFFINITY.of()));
         }

@@ -52,6 +52,7 @@ enum Harm {
             case PLAN_ONE_RING,
                     AZURE_MAY_PATCH,
                     DOMAIN_CONTROLLERS_NOT_GROUPED,
+                    ONLY_DOMAIN_CONTROLLER,
                     GROUP_MEMBERS_EXCLUDED,
                     PLAN_GROUP_AT_ONCE,
                     PLAN_HOST_STOPS_SERVICE,

@@ -172,7 +172,7 @@ public record StressReport(
     public record Assumption(
             @Schema(
                     description =
-                            "separate-hosts, anti-affinity, one-location, no-witness, independent-witness or running.")
+                            "separate-hosts, one-domain, anti-affinity, one-location, no-witness, independent-witness or running.")
             String kind,
 
             @Schema(description = "What is assumed, in English.")

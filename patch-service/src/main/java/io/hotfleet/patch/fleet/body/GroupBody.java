@@ -34,7 +34,8 @@ public record GroupBody(
 
         @Schema(
                 required = true,
-                minItems = MachineGroup.MACHINES_MIN,
+                description = "At least two, except in a group of controllers that is named after its domain.",
+                minItems = 1,
                 maxItems = MachineGroup.MACHINES_MAX,
                 uniqueItems = true)
         List<String> machines,
@@ -69,12 +70,9 @@ public record GroupBody(
         if (kind != null && Kind.of(kind).isEmpty()) {
             faults.add("/kind", "'%s' is not one of %s".formatted(kind, String.join(", ", Kind.words())));
         }
-        if (machines == null
-                || machines.size() < MachineGroup.MACHINES_MIN
-                || machines.size() > MachineGroup.MACHINES_MAX) {
-            faults.add(
-                    "/machines",
-                    "must list %d to %,d machines".formatted(MachineGroup.MACHINES_MIN, MachineGroup.MACHINES_MAX));
+        int least = MachineGroup.machinesMin(Objects.toString(group, ""), kindOrDefault());
+        if (machines == null || machines.size() < least || machines.size() > MachineGroup.MACHINES_MAX) {
+            faults.add("/machines", "must list %d to %,d machines".formatted(least, MachineGroup.MACHINES_MAX));
             return;
         }
         for (int i = 0; i < machines.size(); i++) {

@@ -27,6 +27,7 @@ import io.hotfleet.planner.registry.FleetDeclaration;
 import io.hotfleet.planner.topology.StatedCluster;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
+import io.hotfleet.windows.HostName;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -275,12 +277,13 @@ record DeclarationBody(
         Map<String, Status> statuses = new HashMap<>(Objects.requireNonNullElse(members.undeclared(), Map.of()));
         for (DeclaredGroup group : members.machines()) {
             MaintenanceWindow window = WindowBody.declared(group.window(), stated);
-            boolean guessed =
-                    group.facts() != null && Facts.fromJson(group.facts()).isProductGuessed();
+            Optional<Facts> facts = Optional.ofNullable(group.facts()).map(Facts::fromJson);
+            boolean guessed = facts.filter(Facts::isProductGuessed).isPresent();
+            String domain = facts.map(Facts::domain).filter(HostName::isValid).orElse(null);
             for (String name : group.names()) {
                 MachineBody body = group.machine(name, clusterOf.get(name));
-                machines.add(
-                        new FleetDeclaration.Machine(body.spec(window), group.kbAssumed(), guessed, body::fingerprint));
+                machines.add(new FleetDeclaration.Machine(
+                        body.spec(window).withDomain(domain), group.kbAssumed(), guessed, body::fingerprint));
                 statuses.putIfAbsent(name, group.status());
             }
         }

@@ -61,6 +61,7 @@ final class FleetExport {
                             Fact.UPDATE_SOURCE,
                             Objects.toString(machine.source(), Facts.UNKNOWN)))
                     .withKb(Objects.requireNonNull(nodes.get(machine.number())).kb());
+            known = machine.domain() == null ? known : known.with(Fact.DOMAIN, machine.domain());
             machines.put(machine.name(), known);
             distinct.merge(known, 1, Integer::sum);
         }
@@ -70,8 +71,9 @@ final class FleetExport {
         // A machine of another product would not inherit these.
         FactSheet.OF_A_PRODUCT.forEach(fact -> defaults.remove(fact.json()));
         defaults.remove(Fact.PRODUCT.json());
-        // A server that is added to the file later must not inherit the roles of others.
+        // A server that is added to the file later must not inherit the roles or the domain of others.
         defaults.remove(Fact.ROLES.json());
+        defaults.remove(Fact.DOMAIN.json());
         // A machine cannot take back a default that it omits.
         distinct.keySet().forEach(one -> defaults.keySet().retainAll(stated(one).keySet()));
     }
@@ -112,7 +114,7 @@ final class FleetExport {
         text.groups(roster.groups.values().stream()
                 .map(group -> group.withMachines(
                         group.machines().stream().filter(listed::contains).toList()))
-                .filter(group -> group.machines().size() >= MachineGroup.MACHINES_MIN)
+                .filter(MachineGroup::hasEnoughMachines)
                 .toList());
         text.section("failsTogether", placements.failsTogether(listed, withWitness));
         text.section("defaults", defaults);

@@ -212,7 +212,8 @@ public final class FleetRenewal {
                                         roles,
                                         group.clusters().get(machine),
                                         shared.orNull(Fact.PRODUCT),
-                                        group.hardwareIds().get(machine))));
+                                        group.hardwareIds().get(machine),
+                                        shared.domain())));
             }
             List<String> replaceable = new ArrayList<>();
             locked(
