@@ -205,7 +205,7 @@ final class SetupOptions {
         }
         warnings(proposal).forEach(Messages::print);
         if (proposal.controllers().isEmpty()) {
-            Messages.print("found no two domain controllers; if you have some, list them under neverTogether");
+            Messages.print("found no two controllers of one domain; if you have some, list them under neverTogether");
         } else if (!folded) {
             Messages.print("domain controllers kept apart: " + ChangeWords.names(proposal.controllers()));
         }

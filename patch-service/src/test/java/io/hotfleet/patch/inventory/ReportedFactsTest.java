@@ -49,6 +49,20 @@ class ReportedFactsTest extends LiveTest {
     }
 
     @Test
+    void reportedDomainsDivideTheControllersWhichStillTakeTurns() {
+        start("{" + AUTO + "}", "dc-1", "dc-2", "shop-1");
+        List<String> roles = List.of("domain-controller");
+        haveFacts(Map.of("roles", roles, "domain", "corp.example"), List.of("dc-1", "dc-2"));
+        haveFacts(Map.of("roles", roles, "domain", "shop.example"), List.of("shop-1"));
+        settle(Duration.ofMinutes(1));
+
+        assertThat(fleet.open()).hasSize(1);
+        assertThat(Api.get(fleet.path("/summary")).get("groups").toString())
+                .contains("domain-controllers.corp.example")
+                .doesNotContain("shop");
+    }
+
+    @Test
     void aReportedProductReplacesOnlyAGuessedOne() {
         start("{" + AUTO + "}", "app-1");
         Map<String, String> guessed = Map.of("machine", "vm-1", "product", "windows-server-2016", "kb", "unknown");

@@ -49,10 +49,10 @@ public final class ColumnFindings {
 
     final Set<String> describedOtherwise = new HashSet<>();
 
-    /// By machine: the cells of a column that the user has declared to be domains, and of one that only has the
-    // heading.
+    /// By machine, the cells of a column that the user has declared to be domains.
     final Map<String, String> domains = new HashMap<>();
 
+    /// The same for a column that only has the heading.
     final Map<String, String> likelyDomains = new HashMap<>();
 
     private @Nullable FleetInvalid unreadSchedule;

@@ -36,7 +36,7 @@ public enum RestartException {
     /// Without the automatic gate, a controller waits only for one that is away with its host.
     CONTROLLERS_WITHOUT_GATE,
     /// A member of a group with limits that is unavailable itself only takes turns, because its restart may be its
-    // cure.
+    /// cure.
     ALREADY_UNAVAILABLE,
     /// Nobody has confirmed the group, so a member without an agent must not stop the others.
     UNSEEN_IN_PROPOSED_GROUP;

@@ -104,8 +104,8 @@ final class TestBeds {
     /// The machines that share any service with this one.
     private Set<String> partnersOf(String machine) {
         Set<String> partners = new HashSet<>();
-        model.serviceMap()
-                .servicesOf(number(machine))
+        model.serviceMap().servicesOf(number(machine)).stream()
+                .filter(service -> !model.serviceMap().acrossDomains().contains(service))
                 .forEach(service -> partners.addAll(names(service.participants())));
         partners.remove(machine);
         return partners;

@@ -132,6 +132,9 @@ class DomainsOfTablesTest {
     private static void assertVerdicts(StressReport report) {
         assertThat(report.subjects()).extracting(StressReport.Subject::name).containsExactly(NORTH, SOUTH);
         assertThat(subject(report, NORTH).failsWithoutPatching()).isTrue();
+        assertThat(subject(report, NORTH).remedy())
+                .as("beside a controller of another domain")
+                .contains("move n-dc");
         assertThat(subject(report, SOUTH).failsWithoutPatching()).isFalse();
         assertThat(assumptions(report, SOUTH)).doesNotContain("one-domain");
         assertThat(report.warnings()).anyMatch(warning -> warning.matches(".*single point of failure.*: lab-dc1"));

@@ -133,6 +133,21 @@ class TablesAloneTest {
     }
 
     @Test
+    void aColumnOfDomainsGivesEachItsGroupEvenOfOne() {
+        String headings = "window,roles,AD";
+        String[] files = {
+            FLEET_FILE + "tables: {columns: [domain=AD]}",
+            table("c-1 c-2", headings, SUNDAY + ",domain-controller,corp.example"),
+            table("s-1", headings, SUNDAY + ",domain-controller,shop.example")
+        };
+        apply(false, files);
+
+        assertThat(Api.get(path + "/groups").findValuesAsText("group"))
+                .contains("domain-controllers.corp.example", "domain-controllers.shop.example");
+        assertThat(changes(apply(false, files))).isEmpty();
+    }
+
+    @Test
     void aTableUsesTheLiveZoneAndSchedulesWhichMoveTheirMachines() {
         apply(false, FLEET_FILE + "zone: Asia/Tokyo\nschedules: {late: last sun 01:00-05:00}");
 

@@ -38,6 +38,17 @@ class AgentSurveyTest {
                         "roles: web-server sql-server exchange");
     }
 
+    @Test
+    void onlyAControllerReportsItsDomain() throws IOException {
+        assertThat(shown("""
+                function Show { "domain: $((ConvertFrom-Json (Read-MachineReport)).facts.PSObject.Properties['domain']?.Value)".Trim() }
+                function global:Get-WindowsFeature([string] $Name) { @{ Installed = $Name -in $Fake.features } }
+                $Fake.domain = 'Corp.Example'; Show
+                $Fake.features = @('AD-Domain-Services'); Show
+                $Fake.domain = 'WORKGROUP'; Show
+                Remove-Item function:Get-WindowsFeature""")).containsExactly("domain:", "domain: corp.example", "domain:");
+    }
+
     /// DISM writes no history, so the entry of the first installation must not be blamed for the second.
     @Test
     void itNamesAnotherInstallerOnlyFromANewEntryOfTheHistory() throws IOException {
