@@ -280,6 +280,8 @@ class AttachedLoop {
                 scenarios.end(before);
             }
             if (ended || skipped.ended()) {
+                // Frees the copy of the logs.
+                memory = new ShareTurns.Memory();
                 return Outcome.IDLE;
             }
             fleets.follow(fleet.number(), skipped.at());

@@ -63,6 +63,7 @@ class CommandInputs {
                 isBusy ? Optional.of(AgentAnswer.BUSY) : checks.atStart(present, place, command, halted);
         if (refusal.isPresent()) {
             // A node can be busy because another simulator has just given it this command.
+            log.catchUp(node(present, command));
             return refusal.filter(_ -> taken(present, command).isEmpty());
         }
         InputForm input = input(present, place, command);

@@ -76,6 +76,7 @@ class GuestPower {
         hosts.forEach(hosting -> carriers.addAll(hosting.carriers()));
         // Read before the downtimes, so that these include the cause of whatever another simulator has switched.
         Map<String, Switched> switched = switched(present);
+        log.catchUp(present.fleet().number());
         NavigableSet<Long> times = new TreeSet<>(Set.of(NodeState.NEVER));
         boolean hasNewCause = true;
         // Each pass reaches one more level of nested guests.

@@ -113,6 +113,10 @@ class NodeWatch {
                             input -> input.key().node(),
                             Collectors.mapping(input -> input.logged().input(), Collectors.toList())));
             Map<String, NodeLinks.Link> before = links.wake(fleet, names, present.nowSeconds());
+            if (!before.isEmpty()) {
+                // During a takeover, the other simulator may have reported downtimes that it has only just begun.
+                log.catchUp(fleet);
+            }
             before.forEach((name, link) -> awake.put(
                     name,
                     nodes.now(

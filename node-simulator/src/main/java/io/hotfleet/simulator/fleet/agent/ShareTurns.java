@@ -2,6 +2,8 @@ package io.hotfleet.simulator.fleet.agent;
 
 import io.hotfleet.planner.simulation.Hosting;
 import io.hotfleet.simulator.fleet.FleetService.Present;
+import io.hotfleet.simulator.fleet.node.InputLog;
+import io.hotfleet.simulator.fleet.node.LogCopy;
 import io.hotfleet.simulator.fleet.sharding.FleetShares.Held;
 import io.hotfleet.simulator.fleet.sharding.FleetShares.Progress;
 import io.hotfleet.simulator.fleet.sharding.Shard;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// The turns of the nodes that this simulator holds in attached fleets.
 @NullMarked
@@ -26,6 +29,7 @@ class ShareTurns {
     private final NodeSignals signals;
     private final NodeOffers offers;
     private final GuestPower guests;
+    private final InputLog log;
 
     ShareTurns(
             UpdateAgent agent,
@@ -34,7 +38,8 @@ class ShareTurns {
             NodePresence presence,
             NodeSignals signals,
             NodeOffers offers,
-            GuestPower guests) {
+            GuestPower guests,
+            InputLog log) {
         this.agent = agent;
         this.watch = watch;
         this.events = events;
@@ -42,6 +47,7 @@ class ShareTurns {
         this.signals = signals;
         this.offers = offers;
         this.guests = guests;
+        this.log = log;
     }
 
     /// What a simulator remembers of one definition of a fleet. It only saves work.
@@ -52,12 +58,29 @@ class ShareTurns {
 
         private final Map<String, NodeOffers.Sent> searches = new HashMap<>();
         private GuestPower.Outlook guests = GuestPower.Outlook.UNKNOWN;
+        private @Nullable LogCopy logs;
+
+        private LogCopy logs(long fleet) {
+            if (logs == null) {
+                logs = new LogCopy(fleet);
+            }
+            return logs;
+        }
     }
 
     /// Has a share's nodes report everything up to the present.
     ///
     /// @param withOthers whether the nodes are offered .NET, which needs `otherUpdates` in the policy
     Progress take(Present present, Held held, Memory memory, boolean withOthers, List<Hosting> hosts) {
+        // Any other fleet lives for ever, and most of its turns concern few nodes.
+        if (present.fleet().script().isEmpty()) {
+            return turn(present, held, memory, withOthers, hosts);
+        }
+        return log.withCopy(
+                memory.logs(present.fleet().number()), () -> turn(present, held, memory, withOthers, hosts));
+    }
+
+    private Progress turn(Present present, Held held, Memory memory, boolean withOthers, List<Hosting> hosts) {
         Shard share = held.share();
         boolean isNew = !memory.introduced.contains(share);
         if (isNew && presence.sendFirstReports(present, share)) {

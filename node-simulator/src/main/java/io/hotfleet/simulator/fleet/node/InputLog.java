@@ -5,6 +5,7 @@ import io.hotfleet.postgres.Statements;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.simulator.fleet.FleetConfig;
+import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,12 +18,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// What happened to the nodes of live fleets, in the database.
+///
+/// A turn of a scenario looks at each node many times, so it reads from a [LogCopy]. The turn sees everything that was
+/// appended before it began, and its own inputs. What others append meanwhile is read when it matters:
+///
+/// - An append that meets another writer's input reads that node's log again.
+/// - [#unreported] reads the logs of the inputs that it returns.
+/// - A caller that reads a consequence of inputs from elsewhere calls `catchUp` afterwards.
 @ApplicationScoped
 public class InputLog {
     /// Others who write to the same node at the same moment, before the writer gives up.
     private static final int ATTEMPTS_MAX = 20;
+
+    private static final String ENTRIES_AFTER = """
+            select seq, at_seconds, input, idempotency_key from live_input
+            where fleet = $1 and node = $2 and seq > $3 order by seq""";
+
+    /// The known lengths are an object and not a join, so that the plan does not depend on the table's statistics.
+    private static final String ALL_ENTRIES_AFTER = """
+            select node, seq, at_seconds, input, idempotency_key from live_input
+            where fleet = $1 and seq > coalesce(($2::jsonb ->> node)::int, 0) order by node, seq limit $3""";
+
+    private static final ScopedValue<LogCopy> COPY = ScopedValue.newInstance();
 
     private final Statements sql;
     private final int inputsMax;
@@ -43,6 +63,34 @@ public class InputLog {
     /// Whose log it is.
     public record Key(long fleet, String node) {}
 
+    /// Brings the copy up to date, and has this thread read its fleet's logs from it during the turn.
+    public <T> T withCopy(LogCopy copy, Supplier<T> turn) {
+        return ScopedValue.where(COPY, copy).call(() -> {
+            catchUp(copy.fleet());
+            return turn.get();
+        });
+    }
+
+    /// Lets the current turn see what others have appended to the fleet's logs. Without a copy, it does so anyway.
+    public void catchUp(long fleet) {
+        copyOf(fleet)
+                .ifPresent(copy -> sql.query(ALL_ENTRIES_AFTER, fleet, new JsonObject(copy.lengths()), copy.room() + 1L)
+                        .forEach(row -> copy.add(row.getString("node"), entry(row))));
+    }
+
+    /// The same for one node.
+    public void catchUp(Key key) {
+        copyOf(key.fleet())
+                .ifPresent(copy ->
+                        stored(key, copy.entries(key.node()).size()).forEach(entry -> copy.add(key.node(), entry)));
+    }
+
+    private static Optional<LogCopy> copyOf(long fleet) {
+        return COPY.isBound()
+                ? Optional.of(COPY.get()).filter(copy -> copy.fleet() == fleet && copy.isUsable())
+                : Optional.empty();
+    }
+
     /// Appends an input at `nowSeconds`, or at the time of the one before if that is later. A key that the node knows
     /// appends nothing.
     ///
@@ -60,8 +108,10 @@ public class InputLog {
             List<Logged> done = list(sql.query(
                     text, key.fleet(), key.node(), nowSeconds, idempotencyKey, input.json(), inputsMax, unreported));
             if (!done.isEmpty()) {
+                noteAppended(key, new Entry(done.getFirst(), idempotencyKey));
                 return done.getFirst();
             }
+            catchUp(key);
             Optional<Logged> before = find(key, idempotencyKey);
             if (before.isPresent()) {
                 return same(before.get(), input, idempotencyKey);
@@ -79,12 +129,15 @@ public class InputLog {
                 Duration.ofSeconds(1));
     }
 
+    private void noteAppended(Key key, Entry entry) {
+        Optional<LogCopy> copy = copyOf(key.fleet());
+        if (copy.isPresent() && !copy.get().add(key.node(), entry)) {
+            catchUp(key);
+        }
+    }
+
     List<Logged> after(Key key, int seq) {
-        return list(sql.query(
-                "select seq, at_seconds, input from live_input where fleet = $1 and node = $2 and seq > $3 order by seq",
-                key.fleet(),
-                key.node(),
-                seq));
+        return entriesAfter(key, seq).stream().map(Entry::logged).toList();
     }
 
     /// @param key its idempotency key; null if it has none
@@ -92,14 +145,19 @@ public class InputLog {
 
     /// A node's whole log, with what shows where each input came from.
     public List<Entry> entries(Key key) {
-        List<Entry> entries = new ArrayList<>();
-        sql.query(
-                        "select seq, at_seconds, input, idempotency_key from live_input"
-                                + " where fleet = $1 and node = $2 order by seq",
-                        key.fleet(),
-                        key.node())
-                .forEach(row -> entries.add(new Entry(logged(row), row.getString("idempotency_key"))));
-        return entries;
+        return entriesAfter(key, 0);
+    }
+
+    private List<Entry> entriesAfter(Key key, int seq) {
+        return copyOf(key.fleet())
+                .map(copy -> copy.entries(key.node()).stream().skip(seq).toList())
+                .orElseGet(() -> stored(key, seq));
+    }
+
+    private List<Entry> stored(Key key, int afterSeq) {
+        return sql.query(ENTRIES_AFTER, key.fleet(), key.node(), afterSeq).stream()
+                .map(InputLog::entry)
+                .toList();
     }
 
     /// Those of the nodes to which anything happened.
@@ -124,6 +182,12 @@ public class InputLog {
 
     /// What was appended with a key of the caller's.
     public Optional<Logged> find(Key key, String idempotencyKey) {
+        if (copyOf(key.fleet()).isPresent()) {
+            return entries(key).stream()
+                    .filter(entry -> entry.key() != null && entry.key().equals(idempotencyKey))
+                    .map(Entry::logged)
+                    .findFirst();
+        }
         return list(sql.query(
                         "select seq, at_seconds, input from live_input"
                                 + " where fleet = $1 and node = $2 and idempotency_key = $3",
@@ -164,7 +228,16 @@ public class InputLog {
             found.add(new Unreported(
                     new Key(fleet, row.getString("node")), logged, row.getInteger("report_seq"), installs));
         }
+        if (copyOf(fleet).filter(copy -> lacksAny(copy, found)).isPresent()) {
+            catchUp(fleet);
+        }
         return found;
+    }
+
+    private static boolean lacksAny(LogCopy copy, List<Unreported> inputs) {
+        return inputs.stream()
+                .anyMatch(input ->
+                        input.logged().seq() > copy.entries(input.key().node()).size());
     }
 
     /// The number of the report about an input: the same one however often it is asked for.
@@ -196,6 +269,10 @@ public class InputLog {
                 input.key().fleet(),
                 input.key().node(),
                 input.logged().seq());
+    }
+
+    private static Entry entry(Row row) {
+        return new Entry(logged(row), row.getString("idempotency_key"));
     }
 
     private static Logged logged(Row row) {
