@@ -10,6 +10,7 @@ import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.InputFile;
 import io.hotfleet.stack.client.Simulator;
+import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.terminal.Messages;
 import java.io.InputStream;
 import java.time.YearMonth;
@@ -140,6 +141,9 @@ final class ApplyCommand implements Callable<Integer> {
         fields.put("seed", seed);
         fields.put("from", from);
         fields.put("model", model);
+        if (connection.isLocal() && !dryRun) {
+            RunningStack.endQuickStart();
+        }
         try (Connection services = connection.open()) {
             Function<Service, InputStream> apply = service -> {
                 services.awaitStart(EnumSet.of(service));

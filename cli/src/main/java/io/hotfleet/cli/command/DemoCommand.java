@@ -7,6 +7,7 @@ import io.hotfleet.rehearsal.DemoFleet;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.access.SignInLink;
+import io.hotfleet.stack.supervisor.Purpose;
 import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.supervisor.StackStatus;
 import io.hotfleet.stack.terminal.Messages;
@@ -46,7 +47,7 @@ final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Home home = Home.current();
-        StackStatus status = RunningStack.pin(true, quiet.on());
+        StackStatus status = RunningStack.pin(Purpose.CONSOLE, quiet.on(), running -> running);
         try (Connection connection = Connection.local(home)) {
             Demo demo = new Demo(connection);
             demo.start();

@@ -18,14 +18,17 @@ import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.InputFile;
 import io.hotfleet.stack.client.Simulator;
+import io.hotfleet.stack.supervisor.Purpose;
 import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.supervisor.StackStatus;
 import io.hotfleet.stack.terminal.Messages;
+import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,6 +50,9 @@ import picocli.CommandLine.Parameters;
             "Example: hotfleet simulate examples/scenarios/two-months.yaml"
         })
 final class SimulateCommand implements Callable<Integer> {
+    /// The machines of a small scenario, multiplied by its months.
+    private static final long SMALL_MACHINE_MONTHS_MAX = 100;
+
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
@@ -73,8 +79,25 @@ final class SimulateCommand implements Callable<Integer> {
         if (inMemory) {
             return runInMemory(inputs, outputs);
         }
-        StackStatus local = connection.isLocal() ? localStack(inputs) : null;
+        if (!connection.isLocal()) {
+            return runOnServices(inputs, outputs, lang, null);
+        }
+        // The files are read first, so that a mistake in them does not wait for the stack.
+        Purpose purpose = purpose(read(inputs, LocalVendorData.current()));
+        return RunningStack.pin(purpose, options.quiet.on(), local -> runOnServices(inputs, outputs, lang, local));
+    }
 
+    private static Purpose purpose(Fleet fleet) {
+        Scenario scenario = Scenario.of(fleet);
+        long months = ChronoUnit.MONTHS.between(scenario.from(), scenario.to()) + 1;
+        return fleet.machines().size() * months <= SMALL_MACHINE_MONTHS_MAX ? Purpose.SMALL_SCENARIO : Purpose.SERVICES;
+    }
+
+    private int runOnServices(
+            List<InputFile> inputs,
+            Map<String, OutputFile> outputs,
+            @Nullable String lang,
+            @Nullable StackStatus local) {
         try (Connection services = connection.open()) {
             services.awaitStart(EnumSet.copyOf(Service.keepingData()));
             if (!options.quiet.on()) {
@@ -105,12 +128,6 @@ final class SimulateCommand implements Callable<Integer> {
 
     private static Fleet read(List<InputFile> inputs, VendorData vendor) {
         return FleetReader.forLiveFleet(LocalFiles.sources(inputs), vendor, fleet -> Policy.DEFAULT);
-    }
-
-    /// Reads the files first, so that a mistake in them does not wait for the stack.
-    private StackStatus localStack(List<InputFile> inputs) {
-        Scenario.of(read(inputs, LocalVendorData.current()));
-        return RunningStack.pin(false, options.quiet.on());
     }
 
     private static void printConsoleLink(StackStatus stack, String fleet) {

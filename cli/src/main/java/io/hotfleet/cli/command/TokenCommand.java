@@ -15,6 +15,7 @@ import io.hotfleet.stack.access.KeyStore;
 import io.hotfleet.stack.access.SignInLink;
 import io.hotfleet.stack.access.StackKey;
 import io.hotfleet.stack.process.Kubectl;
+import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.supervisor.StackStatus;
 import io.hotfleet.stack.supervisor.SupervisorClient;
 import io.hotfleet.stack.terminal.Messages;
@@ -153,7 +154,12 @@ final class TokenCommand implements Callable<Integer> {
         if (days < 1 || days > DAYS_MAX) {
             throw Failure.badInput("--days must be between 1 and %d, not %d".formatted(DAYS_MAX, days));
         }
-        return tokens.issue(caller(), Duration.ofDays(days));
+        Caller caller = caller();
+        if (kubectl == null) {
+            // The supervisor cannot see the work of a token's holder, so it must not restart the services later.
+            RunningStack.endQuickStart();
+        }
+        return tokens.issue(caller, Duration.ofDays(days));
     }
 
     private String link() {

@@ -33,6 +33,9 @@ public record ServiceJvm(String module, Path jar) {
     public static final List<String> PORTABLE_CACHE =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
 
+    /// Leaves out the optimising compiler.
+    public static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError",
@@ -48,9 +51,9 @@ public record ServiceJvm(String module, Path jar) {
     /// processor time for a rehearsal.
     public static List<String> own(String module) {
         return switch (module) {
-            case "licensing-service" -> List.of("-XX:TieredStopAtLevel=1");
+            case "licensing-service" -> List.of(QUICK_COMPILER);
             // it holds a page at a time
-            case "console" -> List.of("-XX:TieredStopAtLevel=1", "-Xmx128m");
+            case "console" -> List.of(QUICK_COMPILER, "-Xmx128m");
             default -> List.of();
         };
     }

@@ -49,6 +49,10 @@ public record ServiceProgram(String kind, List<String> command, String note) {
                 : executable(name, found.get().file(), options);
     }
 
+    public boolean isNative() {
+        return kind.equals(NATIVE);
+    }
+
     static Choice choice(String text) {
         try {
             return Choice.valueOf(text.toUpperCase(Locale.ROOT));

@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 /// |---|---|
 /// | `POST /lease` | events, one JSON object a line, until the caller goes; the first line names the lease |
 /// | `POST /lease?console` | the same, with the console |
+/// | `POST /lease?small-scenario` | the same, for a [QuickStart] if that is possible |
 /// | `POST /release?LEASE` | `true` if the stack ends with it |
 /// | `POST /pin` | `true` if the stack now stays |
 /// | `POST /lend?SERVICE` | the settings of a service that the caller runs from now on, then events until the caller
@@ -113,15 +114,17 @@ final class ControlServer implements AutoCloseable {
                         members.status(),
                         members.problems().list(),
                         members.problems().get(Problems.Topic.SETTINGS).orElse(null),
-                        caches.status()));
+                        caches.status(),
+                        members.hasQuickStart()));
     }
 
     private void lease(HttpExchange exchange) throws IOException {
         int next = events.size();
-        if (SupervisorClient.WITH_CONSOLE.equals(exchange.getRequestURI().getQuery())) {
+        Purpose purpose = Purpose.ofQuery(exchange.getRequestURI().getQuery());
+        if (purpose == Purpose.CONSOLE) {
             members.show();
         }
-        OptionalLong lease = leases.take();
+        OptionalLong lease = leases.take(purpose);
         if (lease.isEmpty()) {
             exchange.sendResponseHeaders(409, -1);
             return;

@@ -11,6 +11,7 @@ import io.hotfleet.stack.postgres.ServiceDatabases;
 import io.hotfleet.stack.postgres.ServiceDatabases.Account;
 import io.hotfleet.stack.process.Child;
 import io.hotfleet.stack.process.PortPlan;
+import io.hotfleet.stack.process.ServiceJvm;
 import io.hotfleet.stack.server.GatewayLaunch;
 import io.hotfleet.stack.server.ServerCertificate;
 import io.hotfleet.stack.server.ServerEnvironment;
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
 ///
 /// Starting is done by one thread at a time; status may be asked by any.
 final class Members {
+    private static final String NEW_SETTINGS = "the settings have changed";
+
     private final Home home;
     private final PortPlan ports;
     private final Path records;
@@ -50,6 +53,7 @@ final class Members {
     private volatile ServerSettings settings = ServerSettings.NONE;
     private ServerEnvironment environment = ServerEnvironment.NONE;
     private final AppliedSettings applied;
+    private final QuickStart quickStart;
 
     /// Whether the running services have read an earlier version of the settings file.
     private boolean outdated;
@@ -65,6 +69,7 @@ final class Members {
         this.records = records;
         this.events = events;
         this.applied = new AppliedSettings(home, problems, this::warn);
+        this.quickStart = new QuickStart(home);
     }
 
     /// Has the console started with the others from now on: a stack that serves one command does without.
@@ -73,8 +78,23 @@ final class Members {
         reload.set(true);
     }
 
+    /// Whether any work but a small scenario needs a restart first.
+    boolean hasQuickStart() {
+        return quickStart.isActive();
+    }
+
+    synchronized void ensureReadyFor(Purpose purpose) {
+        if (purpose != Purpose.SMALL_SCENARIO && !stopping) {
+            retire(
+                    quickStart.modules(),
+                    "the services were started for a small scenario, and restart once for other work");
+            quickStart.end();
+        }
+        ensureReady();
+    }
+
     /// Starts what does not run and waits until all are ready.
-    synchronized void ensureReady() {
+    private synchronized void ensureReady() {
         if (stopping) {
             return;
         }
@@ -90,7 +110,7 @@ final class Members {
             start(services);
         } catch (Failure e) {
             applied.fallBack(e);
-            retire(services.stream().map(Service::module).toList());
+            retire(services.stream().map(Service::module).toList(), NEW_SETTINGS);
             start(services);
         }
         applied.confirm();
@@ -120,10 +140,7 @@ final class Members {
                     accounts.putAll(ServiceDatabases.prepare(admin, home.secrets(), scope()));
                     copyImports(accounts);
                 }
-                adopt(
-                        service.module(),
-                        Child.start(new ServiceLaunch(home, ports, records, environment)
-                                .of(service, accounts.get(service), this::tell)));
+                adopt(service.module(), Child.start(launch(service, accounts.get(service))));
                 started.add(service);
             }
         }
@@ -140,6 +157,17 @@ final class Members {
         }
     }
 
+    private Child.Launch launch(Service service, Account account) {
+        boolean isQuick = quickStart.includes(service) && !hasBeenReady;
+        Child.Launch launch =
+                new ServiceLaunch(home, ports, records, environment).of(service, account, isQuick, this::tell);
+        // A native executable has no compilers.
+        if (!isQuick || !launch.command().contains(ServiceJvm.QUICK_COMPILER)) {
+            quickStart.exclude(service);
+        }
+        return launch;
+    }
+
     /// Stops what runs with other settings. The gateway comes first, so that an address which cannot be served does
     /// not interrupt the services.
     private void configure(ServerSettings saved) {
@@ -148,13 +176,13 @@ final class Members {
             outdated = true;
         }
         if (!saved.url().equals(settings.url())) {
-            retire(List.of(GatewayLaunch.NAME));
+            retire(List.of(GatewayLaunch.NAME), NEW_SETTINGS);
         }
         settings = saved;
         refreshCertificate();
         ensureGateway();
         if (outdated || !next.equals(environment)) {
-            retire(ours().stream().map(Service::module).toList());
+            retire(ours().stream().map(Service::module).toList(), NEW_SETTINGS);
             environment = next;
             outdated = false;
         }
@@ -176,11 +204,11 @@ final class Members {
     }
 
     /// This is not reported as a crash, which would end `up --foreground`.
-    private void retire(List<String> names) {
+    private void retire(List<String> names, String reason) {
         List<Child> retired =
                 names.stream().filter(this::runs).map(children::remove).toList();
         if (!retired.isEmpty()) {
-            tell("the settings have changed; stopping " + String.join(", ", names));
+            tell(reason + "; stopping " + String.join(", ", names));
         }
         retired.forEach(Child::signal);
         try {

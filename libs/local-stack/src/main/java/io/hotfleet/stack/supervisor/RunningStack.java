@@ -22,38 +22,54 @@ public final class RunningStack {
 
     /// Uses what runs, else starts it for this piece of work alone, which needs no console.
     public static <T> T use(boolean quiet, Function<StackLease, T> work) {
-        return use(PortPlan::anyFree, false, quiet, work);
+        return use(PortPlan::anyFree, Purpose.SERVICES, quiet, work);
     }
 
     /// The same for somebody who wants to look.
     ///
     /// @param ports asked again when somebody took one of them before the stack could
     public static <T> T useWithConsole(Supplier<PortPlan> ports, boolean quiet, Function<StackLease, T> work) {
-        return use(ports, true, quiet, work);
+        return use(ports, Purpose.CONSOLE, quiet, work);
     }
 
-    /// Starts the stack if needed, on its usual ports, and leaves it running.
+    /// Restarts the services of a running stack if they were started for a small scenario. A command that takes no
+    /// lease calls this before it begins lasting work.
+    public static void endQuickStart() {
+        if (SupervisorClient.find(Home.current())
+                .flatMap(SupervisorClient::status)
+                .filter(StackStatus::quickStart)
+                .isPresent()) {
+            use(false, StackLease::status);
+        }
+    }
+
+    /// Starts the stack if needed, on its usual ports, and leaves it running after the work.
     ///
-    /// @param console without it, only the three services start, unless this home folder is a server's: that needs
-    ///     its address and its backups whenever it runs
-    public static StackStatus pin(boolean console, boolean quiet) {
+    /// @param purpose the console also starts if this home folder is a server's: that needs its address and its
+    ///     backups whenever it runs
+    public static <T> T pin(Purpose purpose, boolean quiet, Function<StackStatus, T> work) {
         Home home = Home.current();
         boolean running =
                 SupervisorClient.find(home).flatMap(SupervisorClient::status).isPresent();
         boolean server =
                 SystemdUnit.of(home).ownsStack() || !ServerSettings.read(home).equals(ServerSettings.NONE);
         Supplier<PortPlan> ports = () -> running ? PortPlan.anyFree() : PortPlan.of(OptionalInt.empty(), Map.of());
-        return use(ports, console || server, quiet, lease -> {
+        return use(ports, server ? Purpose.CONSOLE : purpose, quiet, lease -> {
             lease.pin();
-            return lease.status();
+            StackStatus status = lease.status();
+            if (!status.quickStart()) {
+                // On a pinned stack, a lease only delays the restart that ends a quick start.
+                lease.close();
+            }
+            return work.apply(status);
         });
     }
 
-    private static <T> T use(Supplier<PortPlan> ports, boolean console, boolean quiet, Function<StackLease, T> work) {
+    private static <T> T use(Supplier<PortPlan> ports, Purpose purpose, boolean quiet, Function<StackLease, T> work) {
         Installation.requireStack(Home.current().checkout());
         return tried(
                 ports,
-                (plan, ready) -> use(plan, console, quiet, lease -> {
+                (plan, ready) -> use(plan, purpose, quiet, lease -> {
                     ready.set(true);
                     return work.apply(lease);
                 }));
@@ -75,8 +91,8 @@ public final class RunningStack {
         }
     }
 
-    private static <T> T use(PortPlan ports, boolean console, boolean quiet, Function<StackLease, T> work) {
-        StackLease lease = StackLease.take(Home.current().prepare(), ports, console, text -> {
+    private static <T> T use(PortPlan ports, Purpose purpose, boolean quiet, Function<StackLease, T> work) {
+        StackLease lease = StackLease.take(Home.current().prepare(), ports, purpose, text -> {
             if (!quiet) {
                 Messages.print(text);
             }

@@ -36,18 +36,19 @@ record ServiceLaunch(Home home, PortPlan ports, Path records, ServerEnvironment 
             LEARNING ? WaitLimits.current() : new WaitLimits(Duration.ofSeconds(10), Duration.ofMinutes(1));
 
     /// @param account null for one that keeps no data
+    /// @param isQuick whether a JVM gets only the quick compiler
     /// @param tell takes what a person should know of the choice between executable and JVM
-    Launch of(Service service, Account account, Consumer<String> tell) {
+    Launch of(Service service, Account account, boolean isQuick, Consumer<String> tell) {
         return new Launch(
                 service.module(),
                 records.resolve("1-" + service.module()),
-                command(service, tell),
+                command(service, isQuick, tell),
                 environment(service, account),
                 "TERM",
                 home.log(service.module()));
     }
 
-    private List<String> command(Service service, Consumer<String> tell) {
+    private List<String> command(Service service, boolean isQuick, Consumer<String> tell) {
         if (LEARNING) {
             return new ServiceJvm(service.module(), service.jar(home.checkout())).learning(home);
         }
@@ -57,6 +58,9 @@ record ServiceLaunch(Home home, PortPlan ports, Path records, ServerEnvironment 
         }
         List<String> command = new ArrayList<>(program.command());
         command.addAll(1, SystemTrustStore.options(home));
+        if (isQuick && !program.isNative()) {
+            command.add(1, ServiceJvm.QUICK_COMPILER);
+        }
         return command;
     }
 

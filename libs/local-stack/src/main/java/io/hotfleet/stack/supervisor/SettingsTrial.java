@@ -61,7 +61,8 @@ record SettingsTrial(
 
     private void start(Service service, @Nullable Account account, ServiceSettings file) {
         PortPlan ports = PortPlan.anyFree();
-        Child.Launch usual = new ServiceLaunch(home, ports, records, environment).of(service, account, unused -> {});
+        Child.Launch usual = new ServiceLaunch(home, ports, records, environment)
+                .of(service, account, /* isQuick= */ false, unused -> {});
         Map<String, String> variables = new HashMap<>(usual.environment());
         variables.put(ServerEnvironment.FILE_VARIABLE, file.locations(service));
         // System properties take precedence over the file.

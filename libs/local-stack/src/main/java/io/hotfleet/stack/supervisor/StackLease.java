@@ -49,14 +49,14 @@ public final class StackLease implements AutoCloseable {
 
     /// For work that nobody looks at.
     public static StackLease take(Home home, PortPlan ports, Consumer<String> progress) {
-        return take(home, ports, false, progress);
+        return take(home, ports, Purpose.SERVICES, progress);
     }
 
     /// Uses the stack that runs, or starts one; {@link #awaitReady()} comes next.
     ///
-    /// @param console whether somebody wants to look
     /// @param progress is told what is being started, line by line
-    public static StackLease take(Home home, PortPlan ports, boolean console, Consumer<String> progress) {
+    public static StackLease take(Home home, PortPlan ports, Purpose purpose, Consumer<String> progress) {
+        boolean console = purpose == Purpose.CONSOLE;
         // A command that merely uses a running stack does not rebuild the jars from under it.
         if (console) {
             SourceBuild.STACK.update();
@@ -72,7 +72,7 @@ public final class StackLease implements AutoCloseable {
                 }
                 SupervisorClient supervisor =
                         running.isPresent() ? running.get() : start(home, ports, console, progress);
-                Optional<InputStream> stream = supervisor.lease(console);
+                Optional<InputStream> stream = supervisor.lease(purpose);
                 if (stream.isPresent()) {
                     return new StackLease(supervisor, stream.get(), progress);
                 }

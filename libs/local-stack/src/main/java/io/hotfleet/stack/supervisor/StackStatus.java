@@ -12,6 +12,7 @@ import java.util.List;
 /// @param problems what needs an administrator's attention, such as a failed backup
 /// @param rejectedSettings the one of those problems that concerns `settings.properties`, or null
 /// @param training null unless the training of the start caches is running or has failed
+/// @param quickStart whether services were started for a small scenario, and restart before any other work
 public record StackStatus(
         boolean stays,
         int leases,
@@ -19,7 +20,8 @@ public record StackStatus(
         List<Member> members,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> problems,
         @JsonInclude(JsonInclude.Include.NON_NULL) String rejectedSettings,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Training training) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Training training,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean quickStart) {
     public StackStatus {
         problems = problems == null ? List.of() : problems;
     }

@@ -62,7 +62,7 @@ public final class Supervisor {
         Problems.log("started version %s as process %d".formatted(Version.number(), self.pid()));
         EventLog events = new EventLog();
         Members members = new Members(home, ports, records, events);
-        Leases leases = new Leases(members::ensureReady, events, stop::countDown);
+        Leases leases = new Leases(members::ensureReadyFor, members::hasQuickStart, events, stop::countDown);
         StartCaches caches = new StartCaches(home, records);
         try (ControlServer control = ControlServer.start(leases, members, events, caches)) {
             Runtime.getRuntime().addShutdownHook(new Thread(this::stopAndWait));

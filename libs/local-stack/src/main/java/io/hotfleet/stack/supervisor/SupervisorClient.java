@@ -22,7 +22,6 @@ import java.util.Optional;
 
 /// Speaks to the supervisor of a home.
 public final class SupervisorClient {
-    static final String WITH_CONSOLE = "console";
     private static final Duration ANSWER_MAX = WaitLimits.current().idle();
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -64,10 +63,8 @@ public final class SupervisorClient {
     }
 
     /// A stream of events that lasts as long as the lease; nothing if the stack is ending.
-    ///
-    /// @param console whether the console is to run, too
-    Optional<InputStream> lease(boolean console) {
-        String path = console ? "/lease?" + WITH_CONSOLE : "/lease";
+    Optional<InputStream> lease(Purpose purpose) {
+        String path = "/lease?" + purpose.query();
         try {
             // no time-out: the stream lasts as long as the command
             HttpResponse<InputStream> response =

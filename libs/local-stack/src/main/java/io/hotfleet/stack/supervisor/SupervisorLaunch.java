@@ -56,7 +56,7 @@ final class SupervisorLaunch {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
+                ServiceJvm.QUICK_COMPILER,
                 ServiceJvm.NO_BASE64_INTRINSICS,
                 "-Dhotfleet.checkout=" + home.checkout(),
                 "-cp",

@@ -152,7 +152,7 @@ class SupervisorTest {
     @Order(ON_THE_SHARED_STACK)
     void aLeaseWhoseConnectionBreaksHasEnded() throws Exception {
         SupervisorClient supervisor = SupervisorClient.find(home).orElseThrow();
-        InputStream killed = supervisor.lease(false).orElseThrow();
+        InputStream killed = supervisor.lease(Purpose.SERVICES).orElseThrow();
 
         killed.close();
 
@@ -327,7 +327,8 @@ class SupervisorTest {
     }
 
     private StackLease take(boolean console) {
-        taken.add(StackLease.take(home.prepare(), PortPlan.anyFree(), console, _ -> {}));
+        taken.add(StackLease.take(
+                home.prepare(), PortPlan.anyFree(), console ? Purpose.CONSOLE : Purpose.SERVICES, _ -> {}));
         return taken.getLast().awaitReady();
     }
 
