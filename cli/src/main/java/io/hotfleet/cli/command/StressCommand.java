@@ -72,7 +72,7 @@ final class StressCommand implements Callable<Integer> {
     @Option(
             names = "--fail",
             description =
-                    "exit with 1 if a subject fails or was not tested; pairs, assumptions and faulty updates do not count")
+                    "exit with 1 if a subject fails or was not tested; pairs, proposed groups, assumptions and faulty updates do not count")
     private boolean fail;
 
     @Mixin

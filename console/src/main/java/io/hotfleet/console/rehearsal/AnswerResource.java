@@ -55,7 +55,15 @@ class AnswerResource {
     /// @param stopping those that one failure stops, the most endangered first
     /// @param pairs those that it stops only during a restart, which the stress test counts separately
     /// @param assumed how many results rest on an assumption, such as separate hosts or no witness
-    record Failures(StressReport report, List<Stopping> stopping, int pairs, int tested, int assumed)
+    /// @param proposedOnOneHost the proposed groups that one host would stop
+    record Failures(
+            StressReport report,
+            List<Stopping> stopping,
+            int pairs,
+            int tested,
+            int untested,
+            int assumed,
+            int proposedOnOneHost)
             implements TemplateInstance {}
 
     record Stopping(String name, Subject result) {}
@@ -87,7 +95,7 @@ class AnswerResource {
     public TemplateInstance failures(@BeanParam RehearsalForm form) {
         return orReason(() -> {
             StressReport report = simulator.stress(form.uploads());
-            List<Subject> tested = report.subjects().stream()
+            List<Subject> tested = report.services().stream()
                     .filter(one -> one.survives() != null)
                     .toList();
             List<Stopping> stopping = tested.stream()
@@ -97,7 +105,11 @@ class AnswerResource {
             int assumed = (int)
                     tested.stream().filter(one -> !one.assumes().isEmpty()).count();
             int pairs = (int) tested.stream().filter(Subject::pair).count();
-            return new Failures(report, stopping, pairs, tested.size(), assumed);
+            int untested = report.services().size() - tested.size();
+            int proposedOnOneHost = (int) report.proposedGroups().stream()
+                    .filter(group -> !group.stoppingHosts().isEmpty())
+                    .count();
+            return new Failures(report, stopping, pairs, tested.size(), untested, assumed, proposedOnOneHost);
         });
     }
 

@@ -6,11 +6,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/// What the files of a fleet show beyond its facts: which facts were assumed, and where the machines are in Azure.
+/// What the files of a fleet show beyond its facts: which facts were assumed, and where the machines are.
 ///
 /// @param machinesWithAssumptions machines whose verdict rests on at least one fact that no file specifies
 /// @param assumed the number of such machines by fact, in the order of [Fact]
 /// @param inAzure by machine name, for the machines that exactly one Azure resource describes
+/// @param inVSphere by machine name, for the machines of an RVTools export
 /// @param withoutUpdates the machines of tables and exports for which no file has a build or an update
 /// @param stated what a live fleet may take from the files
 @NullMarked
@@ -18,10 +19,11 @@ public record Provenance(
         int machinesWithAssumptions,
         Map<Fact, Integer> assumed,
         Map<String, Target> inAzure,
+        Map<String, VSphereGuest> inVSphere,
         Set<String> withoutUpdates,
         Stated stated) {
     public static final Provenance NONE =
-            new Provenance(0, Map.of(), Map.of(), Set.of(), new Stated(true, Set.of(), Set.of(), Set.of()));
+            new Provenance(0, Map.of(), Map.of(), Map.of(), Set.of(), new Stated(true, Set.of(), Set.of(), Set.of()));
 
     /// The sets name the clusters for which a file states that setting. The others have its default.
     ///

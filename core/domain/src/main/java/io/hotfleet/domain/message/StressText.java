@@ -58,6 +58,7 @@ public enum StressText implements MessageCode {
     STRESS_STOP_ERROR("a stop error", "einen Stoppfehler"),
     STRESS_BOOT_LOOP("a boot loop", "eine Startschleife"),
     STRESS_CLUSTER_SERVICE("the Cluster service to stop", "das Ende des Clusterdienstes"),
+    STRESS_OWN_SERVICE("its service to stop", "das Ende des Dienstes"),
     STRESS_YEAR("A year of patching", "Ein Jahr Patchen"),
     STRESS_YEAR_MINUTES(
             "Minutes at risk in a year: {0} with hotpatching, {1} without.",
@@ -150,11 +151,15 @@ public enum StressText implements MessageCode {
     STRESS_THEN_SURVIVES("{0} to survive any one failure.", "{0}, um jeden Einzelausfall zu überstehen."),
     STRESS_FAULTY_LINE("stops {0}. {1}", "fällt aus, {0}. {1}"),
     STRESS_FAULTY_LIMIT(
-            "survives if the fault shows within {0}.",
-            "hält stand, wenn sich der Fehler früh genug zeigt (Grenze: {0})."),
+            "survives a crash that shows within {0}.",
+            "übersteht einen Absturz, der sich früh genug zeigt (Grenze: {0})."),
     STRESS_FAULTY_NO_TIME(
-            "survives only if the fault shows on another machine first.",
-            "hält nur stand, wenn sich der Fehler zuerst auf einem anderen Computer zeigt."),
+            "survives a crash only if it shows on another machine first.",
+            "übersteht einen Absturz nur, wenn er sich zuerst auf einem anderen Computer zeigt."),
+    STRESS_FAULTY_BUT("{0} As it is, it {1}", "{0} Unverändert gilt: Er {1}"),
+    STRESS_FAULTY_COVERS(
+            "These limits cover only stop errors and boot loops. A service that stops while Windows runs was tried with a delay of {0}.",
+            "Diese Grenzen gelten nur für Stoppfehler und Startschleifen. Ein Dienst, der bei laufendem Windows endet, wurde mit einer festen Verzögerung erprobt ({0})."),
     STRESS_YEAR_FAULTY(
             "A faulty update that passed the pilots and shows after 15 minutes could stop {0} {0|service|services} with hotpatching, and {1} without.",
             "Ein fehlerhaftes Update, das die Piloten passiert hat und sich nach 15 Minuten zeigt, könnte mit Hotpatching {0} und ohne {1} der Dienste stoppen."),
@@ -171,6 +176,44 @@ public enum StressText implements MessageCode {
     STRESS_LIMITS(
             "Not simulated: forced quorum, quarantine, capacity, asynchronous replicas, storage pools that know about racks, two independent failures, cuts between running sites.",
             "Nicht simuliert: erzwungenes Quorum, Quarantäne, Kapazität, asynchrone Replikate, Speicherpools mit Rack-Fehlerdomänen, zwei unabhängige Ausfälle, Trennung laufender Standorte."),
+    STRESS_DOUBTFUL(
+            "it is unknown whether these servers are a cluster", "ob diese Server ein Cluster sind, ist unbekannt"),
+    STRESS_AT_MINIMUM(
+            "it needs {0} members, so none of its {1} can restart",
+            "er braucht {0} Mitglieder, daher kann keines der {1} neu starten"),
+    STRESS_ONE_MEMBER("that one member is enough", "ein Mitglied genügt"),
+    STRESS_RULE_IF_VSPHERE(
+            "an anti-affinity rule, if the hosts are in one vSphere cluster",
+            "eine Antiaffinitätsregel, falls die Hosts in einem vSphere-Cluster sind"),
+    STRESS_RULE_NOT_SHOWN(
+            "an anti-affinity rule in the vSphere cluster {0}, which the export does not show",
+            "eine Antiaffinitätsregel im vSphere-Cluster {0}, die der Export nicht zeigt"),
+    STRESS_WITH_RULE("{0}; add an anti-affinity rule", "{0}; eine Antiaffinitätsregel anlegen"),
+    STRESS_FEWER_AT_ONCE("set maxUnavailable: {0}", "maxUnavailable: {0} setzen"),
+    STRESS_WITHOUT_SERVICE(
+            "{0} {0|server belongs|servers belong} to no cluster or group, so each restart interrupts what {0|it does|they do}.",
+            "{0} Server {0|gehört|gehören} zu keinem Cluster und keiner Gruppe, daher unterbricht jeder Neustart {0|seine|ihre} Arbeit."),
+    STRESS_MOVES("All moves", "Alle Verschiebungen"),
+    STRESS_MOVE_FOR("{0}, for {1}", "{0}, für {1}"),
+    STRESS_MOVES_TESTED(
+            "These moves were tested together, and with the other free remedies.",
+            "Diese Verschiebungen wurden gemeinsam und mit den übrigen kostenlosen Abhilfen getestet."),
+    STRESS_MOVES_SUFFICE(
+            "Afterwards, every tested service survives or is a pair.",
+            "Danach hält jeder getestete Dienst stand oder ist ein Paar."),
+    STRESS_MOVES_LEAVE("Afterwards, {0} can still be stopped.", "Danach bleibt ein Ausfall von {0} möglich."),
+    STRESS_MOVES_RULES(
+            "Add an anti-affinity rule for {0}, or a cluster of hosts may put the members together again.",
+            "Legen Sie für {0} je eine Antiaffinitätsregel an, sonst kann ein Hostcluster die Mitglieder wieder zusammenlegen."),
+    STRESS_PROPOSED("Proposed groups", "Vorgeschlagene Gruppen"),
+    STRESS_PROPOSED_STOPS("{0} would stop if {1} failed.", "{0} fiele mit {1} aus."),
+    STRESS_PROPOSED_UNTESTED(
+            "Hotfleet guessed {0} {0|group|groups}: {1}. A group gets a verdict once you confirm it with `proposed: false`.",
+            "Hotfleet hat {0} {0|Gruppe|Gruppen} vermutet: {1}. Eine Gruppe wird bewertet, sobald Sie sie mit `proposed: false` bestätigen."),
+    STRESS_ONLY_GUESSES(
+            "No cluster and no confirmed group is known, so there is nothing to test.",
+            "Es ist weder ein Cluster noch eine bestätigte Gruppe bekannt, daher gibt es nichts zu testen."),
+    STRESS_OR(" or ", " oder "),
     STRESS_GRID_PART("The grid shows {0} of these {1} cases.", "Das Raster zeigt {0} dieser {1} Fälle.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.

@@ -3,6 +3,7 @@ package io.hotfleet.inventory.merge;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.VSphereGuest;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
@@ -55,6 +56,8 @@ public final class ColumnFindings {
     /// The same for a column that only has the heading.
     final Map<String, String> likelyDomains = new HashMap<>();
 
+    final Map<String, VSphereGuest> vSphereGuests = new LinkedHashMap<>();
+
     private @Nullable FleetInvalid unreadSchedule;
     private boolean onlyWithoutWindow;
 
@@ -95,6 +98,10 @@ public final class ColumnFindings {
 
     public void domain(String machine, String domain, boolean answered) {
         (answered ? domains : likelyDomains).put(machine, domain);
+    }
+
+    public void inVSphere(String machine, VSphereGuest guest) {
+        vSphereGuests.put(machine, guest);
     }
 
     public void describedOtherwise(String machine) {

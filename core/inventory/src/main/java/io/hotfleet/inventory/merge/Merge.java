@@ -146,6 +146,7 @@ public final class Merge {
         MachineLookup lookup = new MachineLookup(names, machines, leftOut, unheard);
         DomainControllers controllers = new DomainControllers(files, lookup);
         controllers.addRoles(described, machine -> selection.isOfSetup() && !inFleetFiles.contains(machine.name()));
+        files.forEach(file -> provenance.addVSphereGuests(file, lookup));
         GroupMerge groupMerge = new GroupMerge(lookup, conflicts);
         List<Cluster> clusters = clusterMerge.clusters(described, assumptions(), lookup, groupMerge, nodesRequired);
         files.forEach(file -> groupMerge.read(file, clusterMerge::cluster));

@@ -7,6 +7,7 @@ import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.eligibility.Route;
 import io.hotfleet.domain.eligibility.Target;
 import io.hotfleet.inventory.Provenance;
+import io.hotfleet.inventory.VSphereGuest;
 import io.hotfleet.inventory.fact.FactSheet;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -26,6 +27,7 @@ final class ProvenanceTally {
 
     private final Map<Origin, Integer> machinesByOrigin = new HashMap<>();
     private final Map<String, Target> inAzure = new HashMap<>();
+    private final Map<String, VSphereGuest> inVSphere = new HashMap<>();
     private final Set<String> withoutUpdates = new HashSet<>();
 
     /// @param described whether only fleet files describe the machine, so that omitted facts have passing values
@@ -65,6 +67,16 @@ final class ProvenanceTally {
         }
     }
 
+    /// A later file wins.
+    void addVSphereGuests(InventoryFile file, MachineLookup lookup) {
+        file.columns.vSphereGuests.forEach((name, guest) -> {
+            List<String> found = lookup.find(name);
+            if (found.size() == 1) {
+                inVSphere.put(found.getFirst(), guest);
+            }
+        });
+    }
+
     Provenance provenance(Provenance.Stated stated) {
         Map<Fact, Integer> byFact = new EnumMap<>(Fact.class);
         int machines = 0;
@@ -73,7 +85,7 @@ final class ProvenanceTally {
             assumed.forEach(fact -> byFact.merge(fact, group.getValue(), Integer::sum));
             machines += assumed.isEmpty() ? 0 : group.getValue();
         }
-        return new Provenance(machines, byFact, inAzure, withoutUpdates, stated);
+        return new Provenance(machines, byFact, inAzure, inVSphere, withoutUpdates, stated);
     }
 
     /// Only facts that one of the machine's gates reads are counted.

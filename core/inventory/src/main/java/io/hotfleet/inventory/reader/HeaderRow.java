@@ -21,6 +21,8 @@ final class HeaderRow {
     private static final Map<String, String> RVTOOLS_HEADINGS = Map.of(
             "vInfoVMName", "VM",
             "vInfoGuestHostName", "DNS Name",
+            "vInfoClusterRule", "Cluster rule(s)",
+            "vInfoClusterRuleName", "Cluster rule name(s)",
             "vInfoOS", "OS according to the configuration file",
             "vInfoOSTools", "OS according to the VMware Tools");
 

@@ -60,6 +60,7 @@ public final class MachineRows {
 
     private final int widthMax;
     private final WindowColumns windows;
+    private final Optional<VSphereColumns> vSphere;
     private final Map<String, RejectedCells> rejected = new LinkedHashMap<>();
     private final DiagnosticGroups grouped = new DiagnosticGroups();
     private final Map<String, Integer> lostNodes = new HashMap<>();
@@ -96,6 +97,7 @@ public final class MachineRows {
         this.groupIndex = layout.groupIndex(choices);
         this.coresIndex = layout.index(new Column.OfFact(Fact.CORES));
         this.widthMax = canShift ? layout.header().size() : Integer.MAX_VALUE;
+        this.vSphere = VSphereColumns.of(layout);
         this.tools = new ToolRows(inventory);
         this.export = layout.tool().map(tool -> tools.of(tool, layout));
     }
@@ -176,6 +178,7 @@ public final class MachineRows {
         }
         inventory.listed(name, result.facts(), cluster, window, line.number());
         noteIfLabel(name, line);
+        vSphere.ifPresent(columns -> inventory.columns().inVSphere(name, columns.read(line)));
         if (layout.answers().keepsApart(clusterIndex, line.cell(clusterIndex))) {
             inventory.columns().doubtfulCluster(line.cell(clusterIndex), name);
         }

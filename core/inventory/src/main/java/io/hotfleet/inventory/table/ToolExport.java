@@ -16,7 +16,8 @@ public enum ToolExport {
             "vm",
             "osaccordingtothevmwaretools",
             "",
-            "dnsname osaccordingtotheconfigurationfile template srmplaceholder firmware efisecureboot"),
+            "dnsname osaccordingtotheconfigurationfile template srmplaceholder firmware efisecureboot clusterrules"
+                    + " clusterrulenames"),
     UPDATE_MANAGER(
             "Update Manager",
             "patchorchestration periodicassessment patchorchestrierung regelmaessigebewertung",

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/// The services that serve while any one member is up. Outage figures and stress tests treat all of them as groups.
+/// The services that serve while enough members are up. Outage figures and stress tests treat all of them as groups.
 @NullMarked
 public final class ServingGroups {
     private ServingGroups() {}

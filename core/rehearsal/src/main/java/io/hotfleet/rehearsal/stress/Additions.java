@@ -1,6 +1,5 @@
 package io.hotfleet.rehearsal.stress;
 
-import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.message.StressText;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.planner.cluster.Quorum;
@@ -82,8 +81,7 @@ final class Additions {
                 }
             }
             if (bed.kind() != TestBed.Kind.CLUSTER) {
-                next = next.with(new MachineGroup(
-                        bed.name(), bed.ownGroup().kind(), TestBed.union(next.members(), List.of(added))));
+                next = next.with(bed.ownGroup().withMachines(TestBed.union(next.members(), List.of(added))));
             }
         }
         StressText text =

@@ -4,7 +4,9 @@ import static io.hotfleet.inventory.setup.FleetText.fields;
 
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.cluster.ControllerDomains;
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -74,7 +76,7 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
                 .filter(group ->
                         bed.kind() != TestBed.Kind.CONTROLLERS || !group.name().equals(bed.name()))
                 .map(group -> new MachineGroup(
-                        naming.apply(group.name()), group.kind(), names(group.machines()), group.limits()))
+                        naming.apply(group.name()), group.kind(), names(group.machines()), limits(group)))
                 .toList());
         text.section(
                 "failsTogether",
@@ -106,6 +108,14 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
                                 ? fields("groupsDown", 0)
                                 : fields("quorumLosses", 0, "serviceDownMinutes", 0)));
         return text.toString();
+    }
+
+    /// A group can have shrunk so far that a file with its minimum would be refused.
+    private static GroupLimits limits(MachineGroup group) {
+        int members = group.machines().size();
+        return group.limits().fault(group.kind(), members).isEmpty()
+                ? group.limits()
+                : new GroupLimits(null, MemberCount.of(members - 1), null).over(group.limits());
     }
 
     /// They begin a minute apart, so that dynamic quorum has adapted to each.

@@ -86,10 +86,14 @@ final class FailureCount {
         return counted.groups().getOrDefault(bed.name(), List.of()).stream().anyMatch(outage -> outage.covers(minute));
     }
 
+    boolean isDown(String machine) {
+        return isNow(downtimesOf(machine));
+    }
+
     /// The participants that are down, and the subject's cluster if its witness is.
     Set<String> missing() {
         Set<String> missing = new HashSet<>(night.bed.participants());
-        missing.removeIf(machine -> !isNow(downtimesOf(machine)));
+        missing.removeIf(machine -> !isDown(machine));
         for (Cluster cluster : night.bed.ownClusters()) {
             if (fleet.lacksWitness(cluster.nodes().getFirst(), minute)) {
                 missing.add(cluster.name());

@@ -46,7 +46,11 @@ final class FailureGrid {
         FAILS_DURING_PATCHING,
         FAILS_AT_ANY_TIME,
         NOT_TESTED,
-        STOPPED_BY_PATCHING
+        STOPPED_BY_PATCHING;
+
+        boolean isEndangered() {
+            return this != SURVIVES && this != PAIR && this != NOT_TESTED;
+        }
     }
 
     private FailureGrid(PatchNight night) {

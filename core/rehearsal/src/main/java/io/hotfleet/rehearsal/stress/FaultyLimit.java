@@ -24,12 +24,13 @@ import java.util.stream.Collectors;
 /// with a boot loop confirms the shortest of these times.
 record FaultyLimit(PatchNight night) {
     /// The longest delay that a fault can have.
-    private static final long MINUTES_MAX = Duration.ofDays(30).toMinutes();
+    static final long MINUTES_MAX = Duration.ofDays(30).toMinutes();
 
     /// @param lastChance the last minute in which a failure elsewhere keeps the update from the machine
     private record Update(String machine, long lastChance, long done) {}
 
-    long minutes() {
+    /// @param atMost the limit of another month, above which this one does not matter
+    long minutes(long atMost) {
         List<Update> all = new ArrayList<>();
         night.bed.servers().forEach(server -> update(server.name()).ifPresent(all::add));
         all.sort(Comparator.comparingLong(Update::lastChance));
@@ -40,7 +41,7 @@ record FaultyLimit(PatchNight night) {
         for (List<Update> part : List.copyOf(struck)) {
             struck.addAll(split(part, machine -> night.bed.server(machine).product()));
         }
-        return confirmed(struck.stream().mapToLong(this::limit).reduce(MINUTES_MAX, Math::min));
+        return confirmed(struck.stream().mapToLong(this::limit).reduce(atMost, Math::min));
     }
 
     private static Collection<List<Update>> split(List<Update> updates, Function<String, Object> byMachine) {

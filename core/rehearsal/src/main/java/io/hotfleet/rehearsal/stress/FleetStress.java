@@ -3,6 +3,8 @@ package io.hotfleet.rehearsal.stress;
 import io.hotfleet.assessment.Assessment;
 import io.hotfleet.assessment.SimulatedStart;
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.cluster.GroupLimits;
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.Severity;
@@ -16,15 +18,14 @@ import io.hotfleet.inventory.Scenario;
 import io.hotfleet.rehearsal.scenario.CheckedScenario;
 import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.rehearsal.scenario.InMemoryScenario;
+import io.hotfleet.rehearsal.stress.FleetTrials.Trial;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.wording.Language;
 import java.time.YearMonth;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,13 +41,6 @@ public final class FleetStress {
     /// A larger fleet's whole night would take longer than the test.
     private static final int WHOLE_NIGHT_MACHINES_MAX = 2_000;
     private static final int PERCENT_BEFORE_PICTURES = 95;
-    private static final Comparator<SubjectResult> WORST_FIRST = Comparator.comparing(
-            SubjectResult::grid,
-            Comparator.comparing((FailureGrid grid) -> !grid.night.isStoppedAlready())
-                    .thenComparing(grid -> !grid.isStoppedByPatching())
-                    .thenComparing(grid -> grid.minutesAtRisk().isPresent())
-                    .thenComparing(FailureGrid::grade, Comparator.reverseOrder())
-                    .thenComparingLong(grid -> -grid.minutesAtRisk().orElse(0L)));
 
     private final StressedFleet fleet;
     private final StressMonths months;
@@ -111,57 +105,64 @@ public final class FleetStress {
         List<StressReport.Subject> untested = new ArrayList<>();
         for (TestBed bed : workers.run(beds::all)) {
             refusal(bed, months, vendor.catalogue())
-                    .ifPresentOrElse(why -> untested.add(writer.notTested(bed, why)), () -> testable.add(bed));
+                    .ifPresentOrElse(why -> untested.add(writer.notTested(beds, bed, why)), () -> testable.add(bed));
         }
-        List<SubjectResult> results = test(beds, testable);
-        results.sort(WORST_FIRST);
+        FleetTrials.Result tried = new FleetTrials(beds, months, vendor, workers).run(testable);
+        List<SubjectResult> results = written(tried.trials());
         List<StressReport.Subject> subjects = withPictures(results);
         long worse = subjects.stream()
                 .takeWhile(subject -> subject.stoppedByPatching() || subject.minutesAtRisk() == null)
                 .count();
         subjects.addAll((int) worse, untested);
+        List<SubjectResult> services =
+                results.stream().filter(result -> !result.written().auxiliary()).toList();
+        List<StressReport.ProposedGroup> proposed = workers.run(() -> ProposedGroups.of(beds.topology, fleet.down()));
         List<Diagnostic> warnings = warnings(files);
         return new StressReport(
                 files.name(),
                 months.tested().toString(),
                 subjects,
-                StressYear.of(results, files.policy(), months.tested(), vendor.catalogue()),
+                StressYear.of(services, files.policy(), months.tested(), vendor.catalogue()),
                 Diagnostic.messages(warnings),
                 notes(warnings),
-                !months.tested().equals(months.baseline()));
+                !months.tested().equals(months.baseline()),
+                proposed,
+                serversWithoutService(subjects, proposed),
+                tried.moves().written(),
+                tried.moves().endangered());
     }
 
-    /// In the order of the beds.
-    private List<SubjectResult> test(TestBeds beds, List<TestBed> testable) {
-        List<StressSubject> subjects = workers.map(
-                testable,
-                TestBed::name,
-                0,
-                bed -> new StressSubject(beds, bed, GuestMoves.of(beds, bed, fleet.down())));
-        List<String> shapes =
-                workers.map(subjects, subject -> subject.bed().name(), 0, subject -> subject.shape(months.tested()));
-        Map<String, List<StressSubject>> byShape = new LinkedHashMap<>();
-        for (int i = 0; i < subjects.size(); i++) {
-            byShape.computeIfAbsent(shapes.get(i), absent -> new ArrayList<>()).add(subjects.get(i));
-        }
+    private int serversWithoutService(List<StressReport.Subject> subjects, List<StressReport.ProposedGroup> proposed) {
+        Set<String> members = new HashSet<>();
+        subjects.stream().filter(subject -> !subject.auxiliary()).forEach(subject -> members.addAll(subject.members()));
+        proposed.forEach(group -> members.addAll(group.members()));
+        return fleet.files().machines().size() - members.size();
+    }
+
+    /// In the order of the trials. Those of one shape share their evidence.
+    private List<SubjectResult> written(List<Trial> trials) {
+        IdentityHashMap<SubjectTrials.Outcome, List<Trial>> byOutcome = new IdentityHashMap<>();
+        trials.forEach(trial -> byOutcome
+                .computeIfAbsent(trial.outcome(), absent -> new ArrayList<>())
+                .add(trial));
+
         IdentityHashMap<StressSubject, SubjectResult> results = new IdentityHashMap<>();
         for (List<SubjectResult> alike : workers.map(
-                List.copyOf(byShape.values()),
-                group -> group.getFirst().bed().name(),
+                List.copyOf(byOutcome.values()),
+                group -> group.getFirst().subject().name(),
                 PERCENT_BEFORE_PICTURES,
-                this::testAlike)) {
+                this::writtenAlike)) {
             alike.forEach(result -> results.put(result.subject(), result));
         }
-        return new ArrayList<>(subjects.stream().map(results::get).toList());
+        return trials.stream().map(Trial::subject).map(results::get).toList();
     }
 
-    private List<SubjectResult> testAlike(List<StressSubject> alike) {
-        SubjectTrials.Outcome outcome = new SubjectTrials(alike.getFirst(), months, vendor).run();
-        SubjectEvidence evidence = new SubjectEvidence(outcome, vendor, detail);
+    private List<SubjectResult> writtenAlike(List<Trial> alike) {
+        SubjectEvidence evidence = new SubjectEvidence(alike.getFirst().outcome(), vendor, detail);
         List<SubjectResult> results = new ArrayList<>();
-        for (StressSubject subject : alike) {
+        for (Trial trial : alike) {
             StressWorkers.checkCancelled();
-            results.add(writer.write(subject, outcome, evidence));
+            results.add(writer.write(trial.subject(), trial.outcome(), evidence));
         }
         return results;
     }
@@ -200,6 +201,16 @@ public final class FleetStress {
     private static Optional<Message> refusal(TestBed bed, StressMonths months, Catalogue catalogue) {
         if (bed.servers().size() > MACHINES_MAX) {
             return Optional.of(StressText.STRESS_TOO_LARGE.of(MACHINES_MAX));
+        }
+        if (bed.kind() == TestBed.Kind.GROUP) {
+            GroupLimits limits = bed.ownGroup().limits();
+            int members = bed.members().size();
+            if (GroupNames.isOfDoubtfulCluster(bed.name()) && !limits.hasMinimum()) {
+                return Optional.of(StressText.STRESS_DOUBTFUL.of());
+            }
+            if (members > 1 && limits.spare(members) == 0) {
+                return Optional.of(StressText.STRESS_AT_MINIMUM.of(limits.needed(members), members));
+            }
         }
         if (bed.members().size() == 1) {
             return Optional.of(StressText.STRESS_ONE_NODE.of());

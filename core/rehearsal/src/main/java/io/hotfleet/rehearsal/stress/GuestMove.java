@@ -6,6 +6,7 @@ import io.hotfleet.rehearsal.stress.TestBed.Domain;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A machine leaves a host that it shares with a partner.
 ///
@@ -30,6 +31,12 @@ record GuestMove(String guest, Domain from, Optional<Domain> to, List<Domain> le
             next = next.placing(guest, place, stays);
         }
         return next;
+    }
+
+    /// The guest, and those of its two hosts that are in the fleet.
+    Stream<String> machines() {
+        return Stream.concat(
+                Stream.of(guest), Stream.concat(Stream.ofNullable(from.host()), to.map(Domain::host).stream()));
     }
 
     Message words(TestBed bed) {

@@ -19,23 +19,29 @@ final class GuestMoves {
     private final TestBeds beds;
     private final TestBed bed;
     private final List<String> participants;
-    private final Set<String> down;
+    private final PlannedMoves planned;
     private final List<GuestMove> moves = new ArrayList<>();
     /// By the name of each domain, its participants after the moves so far.
     private final Map<String, Integer> load = new HashMap<>();
 
-    private GuestMoves(TestBeds beds, TestBed bed, List<String> participants, Set<String> down) {
+    private GuestMoves(TestBeds beds, TestBed bed, List<String> participants, PlannedMoves planned) {
         this.participants = participants;
         this.beds = beds;
         this.bed = bed;
-        this.down = down;
+        this.planned = planned;
     }
 
-    /// @param down the machines of the fleet that are
-    static List<GuestMove> of(TestBeds beds, TestBed bed, Set<String> down) {
-        List<GuestMove> moves = new GuestMoves(beds, bed, bed.participants(), down).find();
+    /// They begin with those that are planned for its participants already.
+    static List<GuestMove> of(TestBeds beds, TestBed bed, PlannedMoves planned) {
+        List<GuestMove> moves = new GuestMoves(beds, bed, bed.participants(), planned).find();
+        if (moves.stream()
+                .anyMatch(move -> planned.destination(move.guest(), move.from()).isEmpty())) {
+            return moves;
+        }
         // A cluster can be spread evenly, and still have all replicas of a group on one host.
-        return moves.isEmpty() ? new GuestMoves(beds, bed, bed.members(), down).find() : moves;
+        return TestBed.union(moves, new GuestMoves(beds, bed, bed.members(), planned).find()).stream()
+                .limit(MOVES_MAX)
+                .toList();
     }
 
     private List<GuestMove> find() {
@@ -44,17 +50,31 @@ final class GuestMoves {
                         load.put(domain.name(), participantsIn(domain).size() + (isParticipant(domain) ? 1 : 0)));
         for (Domain from : bed.domains()) {
             for (String guest : participantsIn(from).reversed()) {
-                if (loadOf(from) > 1) {
+                add(planned.destination(guest, from).map(to -> moveTo(guest, from, to)));
+            }
+        }
+        for (Domain from : bed.domains()) {
+            for (String guest : participantsIn(from).reversed()) {
+                if (loadOf(from) > 1 && canLeave(guest, from)) {
                     add(move(guest, from, loadOf(from) - 2));
                 }
             }
         }
         for (Domain from : bed.domains().reversed()) {
-            if (loadOf(from) == 1 && !participantsIn(from).isEmpty() && hasNoFreeNode(from)) {
-                add(move(participantsIn(from).getFirst(), from, 0));
+            for (String guest : participantsIn(from)) {
+                if (loadOf(from) == 1 && canLeave(guest, from) && hasNoFreeNode(from)) {
+                    add(move(guest, from, 0));
+                }
             }
         }
         return moves;
+    }
+
+    private boolean canLeave(String guest, Domain from) {
+        return !planned.isPinned(guest)
+                && moves.stream()
+                        .noneMatch(move ->
+                                move.guest().equals(guest) && move.from().equals(from));
     }
 
     private void add(Optional<GuestMove> found) {
@@ -114,25 +134,35 @@ final class GuestMoves {
     private boolean canTake(Domain target, Set<String> otherPartners) {
         String host = target.host();
         boolean isUnfit = host != null
-                && (down.contains(host)
+                && (beds.fleet.down().contains(host)
                         || otherPartners.contains(host)
                         || isParticipant(target)
                         || beds.domains.of(host).stream()
                                 .anyMatch(domain ->
                                         domain.hasGuests() && domain.machines().contains(host)));
-        return !isUnfit && Collections.disjoint(otherPartners, beds.domains.machinesIn(target));
+        return !isUnfit
+                && Collections.disjoint(otherPartners, beds.domains.machinesIn(target))
+                && Collections.disjoint(otherPartners, planned.arrivalsAt(target));
     }
 
-    /// The clusters of hosts outside the fleet are unknown, but their names usually differ only in a number.
+    /// Where the clusters of hosts outside the fleet are unknown, their names usually differ only in a number.
     private Comparator<Domain> nearestTo(Domain from) {
         List<String> peers = bed.hostCluster(from).map(Cluster::nodes).orElse(List.of());
         List<Domain> locations = locationsOf(from);
         String stem = withoutLastNumber(from.label());
         return Comparator.comparingInt(this::loadOf)
                 .thenComparing(host -> !peers.contains(host.label()))
+                .thenComparing(host -> !vSphereCluster(host).equals(vSphereCluster(from)))
                 .thenComparing(host -> !locations.isEmpty() && Collections.disjoint(locations, locationsOf(host)))
                 .thenComparing(host -> !host.label().startsWith(stem))
+                .thenComparingInt(host -> planned.arrivalsAt(host).size())
                 .thenComparingInt(host -> beds.domains.machinesIn(host).size());
+    }
+
+    private Optional<String> vSphereCluster(Domain host) {
+        return beds.domains.machinesIn(host).stream()
+                .findFirst()
+                .map(guest -> beds.fleet.inVSphere(guest).cluster());
     }
 
     private static String withoutLastNumber(String host) {

@@ -1,8 +1,12 @@
 package io.hotfleet.rehearsal.stress;
 
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.inventory.Fleet;
 import io.hotfleet.planner.cluster.HostedMachines;
+import io.hotfleet.planner.topology.DeclaredTopology;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.rehearsal.simulation.PlannerInput;
 import java.time.Duration;
@@ -22,7 +26,7 @@ import java.util.TreeMap;
 /// Machines outside the bed, batches and real durations move restarts within their windows. Whatever the engine does
 /// not keep apart may therefore meet, or fail to meet: above all a guest's own restart and the drain of a clustered
 /// host. For a failure, this tries each restart alone, and then adds every other one that may coincide and takes a
-/// further participant down.
+/// further participant down. Where a group lets several members restart at once, they may be any of them.
 final class Overlaps {
     /// Enough for monthly windows to meet.
     private static final Duration WINDOWS_COMPARED = Duration.ofDays(62);
@@ -32,12 +36,24 @@ final class Overlaps {
     private final Map<String, Set<String>> beside = new LinkedHashMap<>();
     private final Map<List<String>, Boolean> windowsMeet = new HashMap<>();
 
+    /// The groups that let several members restart at once. They limit a whole set of restarts, instead of each pair.
+    private final List<MachineGroup> wideGroups;
+
+    private final Map<String, List<String>> downDuringRestart = new HashMap<>();
+
     Overlaps(PatchNight night) {
         this.night = night;
         List<String> restarting = night.hosts.machines.stream()
                 .filter(machine -> !night.log(machine).ordered().isEmpty())
                 .toList();
-        Topology topology = PlannerInput.topology(night.scenario.start().fleet());
+        Fleet fleet = night.scenario.start().fleet();
+        this.wideGroups =
+                fleet.groups().stream().filter(group -> spare(group) > 1).toList();
+        Topology topology = DeclaredTopology.of(
+                PlannerInput.servers(fleet),
+                PlannerInput.layouts(fleet),
+                fleet.groups().stream().filter(group -> spare(group) <= 1).toList(),
+                fleet.policy());
         for (String machine : restarting) {
             Set<String> others = new HashSet<>(restarting);
             others.removeIf(other -> takeTurns(topology, machine, other) || !shareTime(machine, other));
@@ -63,7 +79,7 @@ final class Overlaps {
         }
         for (String first : harmful.keySet()) {
             StressWorkers.checkCancelled();
-            Optional<Moment> found = beginningWith(first, harmful, failure);
+            Optional<Moment> found = beginningWith(first, harmful, failure, lostAnyway);
             if (found.isPresent()) {
                 return found;
             }
@@ -72,15 +88,20 @@ final class Overlaps {
     }
 
     /// @param harmful what the failure also takes down during each machine's restart
-    private Optional<Moment> beginningWith(String first, Map<String, Set<String>> harmful, SingleFailure failure) {
+    private Optional<Moment> beginningWith(
+            String first, Map<String, Set<String>> harmful, SingleFailure failure, Set<String> lostAnyway) {
         List<String> together = new ArrayList<>();
         Set<String> lost = new HashSet<>();
         for (String machine : TestBed.union(List.of(first), List.copyOf(harmful.keySet()))) {
             if (!beside.getOrDefault(machine, Set.of()).containsAll(together)
+                    || exceedsGroup(together, machine)
                     || !lost.addAll(harmful.getOrDefault(machine, Set.of()))) {
                 continue;
             }
             together.add(machine);
+            if (hasEnoughMembers(lost.size() + lostAnyway.size())) {
+                continue;
+            }
             for (Moment moment : List.of(moment(together, false), moment(together, true))) {
                 if (FailureCount.of(night, failure, moment).isSubjectStopped()) {
                     return Optional.of(moment);
@@ -88,6 +109,46 @@ final class Overlaps {
             }
         }
         return Optional.empty();
+    }
+
+    /// Saves the count for a group whose members go down independently of each other, as they do without hosts.
+    private boolean hasEnoughMembers(int lost) {
+        TestBed bed = night.bed;
+        if (!bed.ownClusters().isEmpty() || !night.calm.terms().hosts().isEmpty()) {
+            return false;
+        }
+        int members = bed.members().size();
+        return members - lost >= bed.ownGroup().limits().needed(members);
+    }
+
+    /// A host with more members than that restarts too, but without others.
+    private boolean exceedsGroup(List<String> together, String further) {
+        for (MachineGroup group : wideGroups) {
+            Set<String> down = new HashSet<>();
+            together.forEach(machine -> down.addAll(downDuringRestart(machine)));
+            down.retainAll(group.machines());
+            List<String> added = new ArrayList<>(downDuringRestart(further));
+            added.retainAll(group.machines());
+            if (!down.isEmpty() && down.addAll(added) && down.size() > spare(group)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<String> downDuringRestart(String machine) {
+        return downDuringRestart.computeIfAbsent(machine, absent -> {
+            FailureCount count = new FailureCount(night, night.quietMinute());
+            count.takeDown(List.of(machine), night.quietMinute(), Downtime.Reason.REQUESTED);
+            return night.bed.servers().stream()
+                    .map(TestBed.Server::name)
+                    .filter(count::isDown)
+                    .toList();
+        });
+    }
+
+    private static int spare(MachineGroup group) {
+        return group.limits().spare(group.machines().size());
     }
 
     private Moment moment(List<String> restarting, boolean isOnset) {

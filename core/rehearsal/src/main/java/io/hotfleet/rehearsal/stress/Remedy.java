@@ -1,5 +1,8 @@
 package io.hotfleet.rehearsal.stress;
 
+import io.hotfleet.domain.cluster.GroupLimits;
+import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -28,9 +31,7 @@ record Remedy(TestBed bed, List<Message> steps) {
     static final List<UnaryOperator<Remedy>> FREE =
             List.of(Remedy::bringBack, Remedy::group, Remedy::dynamicQuorum, Remedy::witness, Remedy::votes);
 
-    /// @param moves their positions among the subject's
-    static Remedy moving(StressSubject subject, List<Integer> moves) {
-        List<GuestMove> chosen = moves.stream().map(subject.moves()::get).toList();
+    static Remedy moving(StressSubject subject, List<GuestMove> chosen) {
         return new Remedy(
                 subject.after(chosen),
                 chosen.stream().map(move -> move.words(subject.bed())).toList());
@@ -91,6 +92,27 @@ record Remedy(TestBed bed, List<Message> steps) {
         return then(
                 bed.with(bed.policy().with(PolicySetting.ORDER, List.of(new Policy.Order(hosts, guests)))),
                 StressText.STRESS_ORDER.of(String.join(", ", hosts), String.join(", ", guests)));
+    }
+
+    /// Lets only as many members restart at once as leave room for the largest single failure.
+    Remedy fewerAtOnce() {
+        if (bed.kind() != TestBed.Kind.GROUP) {
+            return this;
+        }
+        MachineGroup group = bed.ownGroup();
+        int members = group.machines().size();
+        long largestFailure = bed.domains().stream()
+                .filter(TestBed.Domain::isSingleFailure)
+                .mapToLong(domain -> domain.machines().stream()
+                        .filter(group.machines()::contains)
+                        .count())
+                .reduce(1, Math::max);
+        int atOnce = (int) Math.max(1, members - group.limits().needed(members) - largestFailure);
+        if (atOnce >= group.limits().spare(members)) {
+            return this;
+        }
+        GroupLimits limits = new GroupLimits(MemberCount.of(atOnce), null, null).over(group.limits());
+        return then(bed.with(group.stating(limits)), StressText.STRESS_FEWER_AT_ONCE.of(atOnce));
     }
 
     /// Without `failureGate: auto`, their role alone does not keep controllers apart.

@@ -34,11 +34,15 @@ final class RemedySearch {
         static final Recipe NONE = new Recipe(List.of(), List.of());
 
         Remedy applyTo(StressSubject subject) {
-            Remedy remedy = Remedy.moving(subject, moves);
+            Remedy remedy = Remedy.moving(subject, movesOf(subject));
             for (UnaryOperator<Remedy> change : changes) {
                 remedy = change.apply(remedy);
             }
             return remedy;
+        }
+
+        List<GuestMove> movesOf(StressSubject subject) {
+            return moves.stream().map(subject.moves()::get).toList();
         }
 
         Recipe plus(UnaryOperator<Remedy> change) {
@@ -65,6 +69,9 @@ final class RemedySearch {
         Recipe best = new Recipe(promisingMoves(), Remedy.FREE);
         if (result(best).hasDangerousOverlap() && result(best).grade() == Grade.FAILS_DURING_PATCHING) {
             best = better(best.plus(Remedy::hostsFirst), best, byVerdict);
+        }
+        if (result(best).grade() == Grade.FAILS_DURING_PATCHING) {
+            best = better(best.plus(Remedy::fewerAtOnce), best, byVerdict);
         }
         for (Integer move : best.moves().reversed()) {
             best = better(best, new Recipe(without(best.moves(), move), best.changes()), byVerdict);

@@ -40,7 +40,7 @@ final class StressWorkers implements AutoCloseable {
 
     /// The results have the order of the items.
     ///
-    /// @param untilPercent the progress of the whole test afterwards
+    /// @param untilPercent the progress of the whole test afterwards, unless that is further already
     <T, R> List<R> map(List<T> items, Function<T, String> subject, int untilPercent, Function<T, R> work) {
         List<Future<R>> parts = items.stream()
                 .map(item -> threads.submit(() -> work.apply(item)))
@@ -49,7 +49,7 @@ final class StressWorkers implements AutoCloseable {
         int from = percent;
         for (Future<R> part : parts) {
             results.add(await(part, subject.apply(items.get(results.size()))));
-            percent = from + (untilPercent - from) * results.size() / parts.size();
+            percent = from + Math.max(0, untilPercent - from) * results.size() / parts.size();
         }
         return results;
     }

@@ -10,6 +10,7 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Scenario;
+import io.hotfleet.inventory.VSphereGuest;
 import io.hotfleet.planner.topology.DeclaredTopology;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.rehearsal.simulation.PlannerInput;
@@ -75,6 +76,22 @@ public record StressedFleet(
                 Set.copyOf(live.neverSeen()),
                 live.claimedClusters().keySet(),
                 failedWitnesses);
+    }
+
+    StressedFleet after(List<GuestMove> moves) {
+        return new StressedFleet(
+                files,
+                seed,
+                clusters,
+                MovedPlacements.of(placements, moves),
+                down,
+                neverSeen,
+                claimed,
+                failedWitnesses);
+    }
+
+    VSphereGuest inVSphere(String machine) {
+        return files.provenance().inVSphere().getOrDefault(machine, VSphereGuest.UNKNOWN);
     }
 
     /// The whole fleet in the month of another scenario, without events.

@@ -24,8 +24,9 @@ record SubjectResult(
         StressReport.Subject written) {
     /// Writes the results of a fleet's subjects.
     record Writer(StressedFleet fleet, VendorData vendor) {
-        StressReport.Subject notTested(TestBed bed, Message why) {
-            return StressReport.Subject.untested(bed.name(), bed.kind().word(), bed.members(), isClaimed(bed), why);
+        StressReport.Subject notTested(TestBeds beds, TestBed bed, Message why) {
+            return StressReport.Subject.untested(
+                    bed.name(), bed.kind().word(), bed.members(), isClaimed(bed), beds.isAuxiliary(bed), why);
         }
 
         SubjectResult write(StressSubject subject, SubjectTrials.Outcome outcome, SubjectEvidence evidence) {
@@ -33,6 +34,7 @@ record SubjectResult(
             FailureGrid grid = outcome.grid();
             boolean isTested = grid.night.obstacle.isEmpty();
             Optional<Weakness> faulty = evidence.faultyUpdate(subject);
+            Optional<StressReport.Advice> free = outcome.free().map(cure -> advice(subject, cure, Remedy::words));
             String remedy = Stream.concat(
                             outcome.cure().map(Cure::recipe).stream(), outcome.faultyCure().map(Cure::recipe).stream())
                     .flatMap(recipe -> recipe.applyTo(subject).steps().stream())
@@ -57,18 +59,22 @@ record SubjectResult(
                     null,
                     bed.members(),
                     isClaimed(bed),
-                    new VerdictAssumptions(fleet).of(subject),
+                    new VerdictAssumptions(fleet)
+                            .of(
+                                    subject,
+                                    free.filter(StressReport.Advice::antiAffinity)
+                                            .isPresent()),
                     grid.isStoppedByPatching() ? grid.outageMinutes() : 0,
-                    outcome.faultyMinutes().orElse(null),
-                    outcome.free()
-                            .map(cure -> advice(subject, cure, Remedy::words))
-                            .orElse(null),
+                    outcome.crashMinutes().filter(minutes -> faulty.isEmpty()).orElse(null),
+                    free.orElse(null),
                     outcome.withMachines()
                             .map(cure ->
                                     advice(subject, cure, found -> found.steps().getLast()))
                             .orElse(null),
                     places(subject, grid),
-                    subject.beds().hostsHeldBy(bed));
+                    subject.beds().hostsHeldBy(bed),
+                    outcome.crashMinutes().orElse(null),
+                    subject.beds().isAuxiliary(bed));
             return new SubjectResult(
                     subject,
                     grid,
@@ -94,7 +100,8 @@ record SubjectResult(
                 left.grade() == Grade.PAIR,
                 !left.whenQuiet().isEmpty(),
                 left.minutesAtRisk().orElse(null),
-                left.weakness(remedy.bed()).orElse(null));
+                left.weakness(remedy.bed()).orElse(null),
+                cure.recipe().movesOf(subject).stream().anyMatch(subject::needsAntiAffinity));
     }
 
     /// Only what the fleet states, without the nodes that a bed assumes.

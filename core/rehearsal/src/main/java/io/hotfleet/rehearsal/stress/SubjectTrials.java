@@ -6,8 +6,6 @@ import io.hotfleet.rehearsal.stress.RemedySearch.Cure;
 import io.hotfleet.rehearsal.stress.RemedySearch.Recipe;
 import java.time.Month;
 import java.time.YearMonth;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,27 +14,28 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// All trials of one subject: its failures, its faulty updates, and both again with remedies.
 final class SubjectTrials {
     private final StressSubject subject;
+    private final FailureGrid grid;
     private final StressMonths months;
     private final Optional<YearMonth> hotpatchMonth;
     private final VendorData vendor;
+    private final FaultyTrials faultyTrials;
     private final Map<List<Object>, PatchNight> nights = new HashMap<>();
 
     /// It holds for every subject of the same shape.
     ///
     /// @param withMachines includes the free remedy
-    /// @param faultyMinutes see [FaultyLimit]; empty unless it survives the faulty updates
+    /// @param crashMinutes see [FaultyLimit]; empty unless it survives the faulty updates that stop Windows
     record Outcome(
             FailureGrid grid,
             Optional<Cure<FailureGrid>> free,
             Optional<Cure<FailureGrid>> withMachines,
             List<FaultyTrial> faulty,
             Optional<Cure<List<FaultyTrial>>> faultyCure,
-            Optional<Long> faultyMinutes,
+            Optional<Long> crashMinutes,
             MonthlyRisk risk) {
         Optional<Cure<FailureGrid>> cure() {
             return free.or(() -> withMachines);
@@ -51,21 +50,31 @@ final class SubjectTrials {
         }
     }
 
-    SubjectTrials(StressSubject subject, StressMonths months, VendorData vendor) {
+    /// @param grid of the subject's own bed in the tested month
+    SubjectTrials(
+            StressSubject subject,
+            FailureGrid grid,
+            StressMonths months,
+            VendorData vendor,
+            FaultyTrials faultyTrials) {
         this.subject = subject;
+        this.grid = grid;
+        this.faultyTrials = faultyTrials;
         this.months = months;
         this.hotpatchMonth = months.hotpatch(subject.bed(), vendor.catalogue());
         this.vendor = vendor;
+        nights.put(List.of(subject.bed(), months.tested()), grid.night);
     }
 
     Outcome run() {
-        FailureGrid grid = FailureGrid.of(night(subject.bed(), months.tested()));
         RemedySearch search = new RemedySearch(subject, grid, bed -> night(bed, months.tested()));
         Optional<Cure<FailureGrid>> free = search.free();
         Optional<Cure<FailureGrid>> withMachines =
                 search.withMachines(free.map(Cure::recipe).orElse(Recipe.NONE));
         boolean isTested = grid.night.obstacle.isEmpty();
-        List<FaultyTrial> faulty = isTested ? faultyUpdates(subject.bed()) : List.of();
+        List<FaultyTrial> faulty = isTested ? faultyTrials.failing(subject.bed(), this::night) : List.of();
+        boolean survivesCrashes =
+                isTested && faulty.stream().noneMatch(trial -> trial.kind().stopsWindows());
         // If one node or host stops the subject at any time, no soak helps without the other remedy.
         boolean needsCure = grid.isStoppedByPatching()
                 || grid.whenQuiet().stream()
@@ -80,7 +89,7 @@ final class SubjectTrials {
                 withMachines,
                 faulty,
                 faultyCure(faulty, first),
-                isTested && faulty.isEmpty() ? faultyMinutes() : Optional.empty(),
+                survivesCrashes ? Optional.of(faultyTrials.crashMinutes(subject.bed(), this::night)) : Optional.empty(),
                 risk(grid));
     }
 
@@ -95,8 +104,8 @@ final class SubjectTrials {
     }
 
     private long minutesAtRisk(FailureGrid tested, YearMonth month) {
-        FailureGrid grid = month.equals(months.tested()) ? tested : FailureGrid.of(night(subject.bed(), month));
-        return grid.minutesAtRisk().orElse(0L);
+        FailureGrid ofMonth = month.equals(months.tested()) ? tested : FailureGrid.of(night(subject.bed(), month));
+        return ofMonth.minutesAtRisk().orElse(0L);
     }
 
     private Optional<Cure<List<FaultyTrial>>> faultyCure(List<FaultyTrial> faulty, Recipe first) {
@@ -110,37 +119,15 @@ final class SubjectTrials {
                 break;
             }
             TestBed changed = first.plus(soak).applyTo(subject).bed();
-            if (!tried.add(changed)
-                    || faultyMonths().anyMatch(month -> isWorse(night(changed, month), night(bed, month)))) {
+            if (!tried.add(changed) || faultyTrials.isWorse(changed, bed, this::night)) {
                 continue;
             }
-            List<FaultyTrial> left = faultyUpdates(changed);
+            List<FaultyTrial> left = faultyTrials.failing(changed, this::night);
             if (left.size() < fewest && left.stream().map(FaultyTrial::words).allMatch(before::contains)) {
                 best = Optional.of(new Cure<>(first.plus(soak), left));
             }
         }
         return best;
-    }
-
-    private Optional<Long> faultyMinutes() {
-        return faultyMonths()
-                .map(month -> new FaultyLimit(night(subject.bed(), month)).minutes())
-                .min(Comparator.naturalOrder());
-    }
-
-    private Stream<YearMonth> faultyMonths() {
-        return Stream.concat(hotpatchMonth.stream(), Stream.of(months.baseline()));
-    }
-
-    private static boolean isWorse(PatchNight after, PatchNight before) {
-        return after.delaysAnyOf(before) || after.ownLosses.size() > before.ownLosses.size();
-    }
-
-    private List<FaultyTrial> faultyUpdates(TestBed bed) {
-        List<FaultyTrial> failing = new ArrayList<>();
-        hotpatchMonth.ifPresent(month -> failing.addAll(FaultyTrial.failing(night(bed, month), true)));
-        failing.addAll(FaultyTrial.failing(night(bed, months.baseline()), false));
-        return failing;
     }
 
     private PatchNight night(TestBed bed, YearMonth month) {

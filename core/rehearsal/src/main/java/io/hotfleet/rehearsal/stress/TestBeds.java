@@ -4,14 +4,17 @@ import io.hotfleet.assessment.Assessment;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Assumptions.Span;
 import io.hotfleet.domain.cluster.ControllerDomains;
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.Service;
+import io.hotfleet.planner.cluster.ServiceMap;
 import io.hotfleet.planner.topology.ServingGroups;
 import io.hotfleet.planner.topology.Topology;
 import java.util.ArrayDeque;
@@ -35,8 +38,10 @@ import java.util.function.Predicate;
 /// Cuts the subjects out of a fleet.
 final class TestBeds {
     final BedDomains domains;
+    final StressedFleet fleet;
+    final Topology topology;
 
-    private final StressedFleet fleet;
+    private final boolean withFreezes;
     private final Policy policy;
 
     private final Map<String, TestBed.Server> servers;
@@ -44,17 +49,21 @@ final class TestBeds {
     private final Map<String, Cluster> clusters = new HashMap<>();
     private final Map<String, List<MachineGroup>> groupsOf = new HashMap<>();
 
-    private final Topology topology;
     private final Dependencies model;
 
     TestBeds(StressedFleet fleet, Assessment assessment, boolean withFreezes) {
+        this(fleet, BedServers.of(fleet, assessment), withFreezes);
+    }
+
+    private TestBeds(StressedFleet fleet, Map<String, TestBed.Server> servers, boolean withFreezes) {
+        this.withFreezes = withFreezes;
         this.fleet = fleet;
         this.topology = fleet.topology();
         this.model = topology.dependencies();
         this.policy = nightPolicy(
                 model.serviceMap().allowingOutagesOfDomains(fleet.files().policy()), withFreezes);
         this.domains = new BedDomains(topology, fleet.clusters());
-        this.servers = BedServers.of(fleet, assessment);
+        this.servers = servers;
         for (Cluster cluster : fleet.clusters()) {
             clusters.put(cluster.name(), cluster);
             cluster.nodes().forEach(node -> clusterOf.put(node, cluster));
@@ -65,12 +74,28 @@ final class TestBeds {
         }
     }
 
+    TestBeds after(List<GuestMove> moves) {
+        return new TestBeds(fleet.after(moves), servers, withFreezes);
+    }
+
+    /// Whether the subject is a group that only repeats a cluster, or keeps machines apart as a precaution.
+    boolean isAuxiliary(TestBed bed) {
+        if (bed.kind() != TestBed.Kind.GROUP || bed.ownGroup().limits().hasMinimum()) {
+            return false;
+        }
+        ServiceMap services = model.serviceMap();
+        return GroupNames.isPrecaution(bed.name())
+                || services.servicesOf(number(bed.members().getFirst())).stream()
+                        .anyMatch(service -> service.name().equals(bed.name()) && services.onlyRepeats(service));
+    }
+
+    /// Without the proposed groups.
     List<TestBed> all() {
         List<TestBed> beds = new ArrayList<>();
         fleet.clusters()
                 .forEach(cluster -> beds.add(bed(cluster.name(), TestBed.Kind.CLUSTER, cluster.nodes(), List.of())));
         ServingGroups.of(topology).stream()
-                .filter(group -> !GroupNames.isOfDoubtfulCluster(group.name()))
+                .filter(group -> !group.spec().limits().isProposed())
                 .forEach(group -> beds.add(
                         bed(group.name(), kind(group.spec()), group.spec().machines(), List.of())));
         return beds;
@@ -256,18 +281,32 @@ final class TestBeds {
                     group.machines().stream().filter(machines::contains).toList();
             boolean spansUnits = kept.size() > 1
                     && own.stream().noneMatch(cluster -> cluster.nodes().containsAll(kept));
+            // A share of the group is one of all its members, also of those outside the bed.
+            int spare = Math.max(1, group.limits().spare(group.machines().size()));
             if (whole.contains(group.name())) {
-                boolean hasControllers = is(group, Service.Kind.CONTROLLER_GROUP);
-                groups.add(new MachineGroup(
-                        group.name(),
-                        hasControllers ? MachineGroup.Kind.DOMAIN_CONTROLLERS : group.kind(),
-                        kept,
-                        group.limits()));
-            } else if (spansUnits) {
-                groups.add(new MachineGroup(group.name(), MachineGroup.Kind.GENERAL, kept));
+                groups.add(wholeGroup(group.withMachines(kept)));
+            } else if (spansUnits && spare < kept.size()) {
+                GroupLimits turns = new GroupLimits(MemberCount.of(spare), null, null).withoutDefaults();
+                groups.add(new MachineGroup(group.name(), MachineGroup.Kind.GENERAL, kept, turns));
             }
         }
         return groups;
+    }
+
+    /// A bed's machines have no roles, so a group of controllers holds their host through its kind. Only a general
+    /// group has limits, and that does so through a minimum.
+    private MachineGroup wholeGroup(MachineGroup group) {
+        GroupLimits limits = group.limits().withoutDefaults();
+        if (!is(group, Service.Kind.CONTROLLER_GROUP)) {
+            return new MachineGroup(group.name(), group.kind(), group.machines(), limits);
+        }
+        return limits.isDefault()
+                ? new MachineGroup(group.name(), MachineGroup.Kind.DOMAIN_CONTROLLERS, group.machines())
+                : new MachineGroup(
+                        group.name(),
+                        group.kind(),
+                        group.machines(),
+                        limits.over(new GroupLimits(null, MemberCount.ONE, null)));
     }
 
     private boolean is(MachineGroup group, Service.Kind kind) {

@@ -1,9 +1,11 @@
 package io.hotfleet.rehearsal.stress;
 
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
 import io.hotfleet.inventory.Cluster;
+import io.hotfleet.inventory.VSphereGuest;
 import io.hotfleet.rehearsal.stress.TestBed.Domain;
 import io.hotfleet.report.stress.StressReport.Assumption;
 import java.util.ArrayList;
@@ -15,10 +17,14 @@ import java.util.Optional;
 record VerdictAssumptions(StressedFleet fleet) {
     private static final int NAMES_MAX = 4;
 
-    List<Assumption> of(StressSubject subject) {
+    /// @param remedyNamesRule whether its free remedy asks for an anti-affinity rule already
+    List<Assumption> of(StressSubject subject, boolean remedyNamesRule) {
         TestBed bed = subject.bed();
         BedHosts hosts = BedHosts.of(bed);
         List<Assumption> all = new ArrayList<>();
+        if (needsUnknownNumberOfMembers(bed)) {
+            all.add(Assumption.of("one-member", StressText.STRESS_ONE_MEMBER.of()));
+        }
         List<String> unplaced = bed.participants().stream()
                 .filter(machine -> hasUnknownHost(subject.beds().domains, machine))
                 .toList();
@@ -36,6 +42,9 @@ record VerdictAssumptions(StressedFleet fleet) {
         if (needsAntiAffinity(bed, hosts)) {
             all.add(Assumption.of("anti-affinity", StressText.STRESS_ANTI_AFFINITY.of()));
         }
+        if (!remedyNamesRule) {
+            vSphereRule(bed).ifPresent(rule -> all.add(Assumption.of("anti-affinity", rule)));
+        }
         List<String> untried =
                 subject.untriedLocations().stream().map(Domain::label).toList();
         if (!untried.isEmpty()) {
@@ -46,6 +55,37 @@ record VerdictAssumptions(StressedFleet fleet) {
             all.add(Assumption.of("running", StressText.STRESS_UNSEEN_RUN.of()));
         }
         return all;
+    }
+
+    /// One controller or replica is enough by its nature.
+    private static boolean needsUnknownNumberOfMembers(TestBed bed) {
+        return bed.kind() == TestBed.Kind.GROUP
+                && bed.ownGroup().kind() == MachineGroup.Kind.GENERAL
+                && !bed.ownGroup().limits().hasMinimum();
+    }
+
+    /// Empty unless two participants are on different hosts outside the fleet, whose cluster might bring them together.
+    private Optional<Message> vSphereRule(TestBed bed) {
+        List<VSphereGuest> elsewhere = new ArrayList<>();
+        for (Domain host : bed.domains()) {
+            if (host.type() != Domain.Type.HOST || host.host() != null) {
+                continue;
+            }
+            List<VSphereGuest> here = host.machines().stream()
+                    .filter(bed.participants()::contains)
+                    .map(fleet::inVSphere)
+                    .toList();
+            for (VSphereGuest guest : here) {
+                if (elsewhere.stream().anyMatch(guest::mayMeet)) {
+                    return Optional.of(
+                            guest.cluster() == null
+                                    ? StressText.STRESS_RULE_IF_VSPHERE.of()
+                                    : StressText.STRESS_RULE_NOT_SHOWN.of(guest.cluster()));
+                }
+            }
+            elsewhere.addAll(here);
+        }
+        return Optional.empty();
     }
 
     /// A host is taken to be physical.

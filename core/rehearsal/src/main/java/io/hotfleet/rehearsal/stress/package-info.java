@@ -4,9 +4,10 @@
 ///    fleet file and read back, so the evidence is exactly what was run.
 /// 2. `PatchNight` runs it once without a failure. `NightMoments` finds the times in which its state differs, and
 ///    `Overlaps` adds those that the whole fleet's night can have.
-/// 3. `FailureGrid` judges each `SingleFailure` at each moment, mostly by a `FailureCount`. `FaultyTrial` and
+/// 3. `FailureGrid` judges each `SingleFailure` at each moment, mostly by a `FailureCount`. `FaultyTrials` and
 ///    `FaultyLimit` run the faulty updates.
-/// 4. `RemedySearch` repeats that with each `Remedy`. `FleetStress` shares the result among subjects that are alike.
+/// 4. `RemedySearch` repeats that with each `Remedy`. `FleetTrials` shares the results among subjects that are alike,
+///    and has the `MoveList` test the moves of all remedies together.
 @NullMarked
 package io.hotfleet.rehearsal.stress;
 

@@ -100,7 +100,7 @@ class TableMappingTest {
                                 Optional.of(YearMonth.of(2026, 10)),
                                 VendorFiles.shipped(),
                                 (percent, subject) -> {})
-                        .subjects())
+                        .services())
                 .map(subject -> subject.name())
                 .containsExactly("domain-controllers");
     }

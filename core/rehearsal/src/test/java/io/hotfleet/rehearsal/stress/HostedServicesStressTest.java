@@ -4,9 +4,11 @@ import static io.hotfleet.rehearsal.stress.StressRuns.DEFAULTS;
 import static io.hotfleet.rehearsal.stress.StressRuns.MONTH;
 import static io.hotfleet.rehearsal.stress.StressRuns.VENDOR;
 import static io.hotfleet.rehearsal.stress.StressRuns.assertEvidence;
+import static io.hotfleet.rehearsal.stress.StressRuns.assumed;
 import static io.hotfleet.rehearsal.stress.StressRuns.beds;
 import static io.hotfleet.rehearsal.stress.StressRuns.grid;
 import static io.hotfleet.rehearsal.stress.StressRuns.only;
+import static io.hotfleet.rehearsal.stress.StressRuns.page;
 import static io.hotfleet.rehearsal.stress.StressRuns.replay;
 import static io.hotfleet.rehearsal.stress.StressRuns.run;
 import static io.hotfleet.rehearsal.stress.StressRuns.simulate;
@@ -22,7 +24,6 @@ import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.rehearsal.MonthPlan;
 import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.report.Format;
-import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressReport.Subject;
@@ -55,7 +56,7 @@ class HostedServicesStressTest {
 
     @ParameterizedTest
     @CsvSource({"ad, 30", "hv, 94"})
-    void aFaultyUpdateIsSurvivedUntilItsLimitAndNoLonger(String name, long limit) {
+    void aCrashIsSurvivedUntilItsLimitAndNoLonger(String name, long limit) {
         String file = CAREFUL + "assumptions: {hotpatchInstall: {fixed: 2m}}\n"
                 + (name.equals("hv")
                         ? "clusters: [{name: hv, nodes: 4, witness: cloud}]\n"
@@ -64,8 +65,7 @@ class HostedServicesStressTest {
 
         Subject subject = only(file);
 
-        assertThat(subject.survivesFaultyUpdate()).isTrue();
-        assertThat(subject.faultyUpdateMinutes()).isEqualTo(limit);
+        assertThat(subject.crashMinutes()).isEqualTo(limit);
         assertThat(replay(scenario.formatted(limit)).passed()).isTrue();
         assertThat(replay(scenario.formatted(limit + 1)).passed()).isFalse();
     }
@@ -233,7 +233,7 @@ class HostedServicesStressTest {
                 """), "ad");
 
         assertThat(subject.freeRemedy().text()).isEqualTo("move ad-2 to esx-3");
-        assertThat(subject.assumes()).isEmpty();
+        assertThat(assumed(subject)).containsExactly("one-member");
     }
 
     @ParameterizedTest
@@ -493,15 +493,5 @@ class HostedServicesStressTest {
                 })
                 .hasMessage("by the caller");
         assertThat(isWorking).isFalse();
-    }
-
-    private static List<String> assumed(Subject subject) {
-        return subject.assumes().stream().map(StressReport.Assumption::kind).toList();
-    }
-
-    private static String page(StressReport report) {
-        return Language.EN
-                .render(() -> HtmlReport.fragment(new StressSections(report).withPictures()))
-                .toString();
     }
 }

@@ -1,5 +1,6 @@
 package io.hotfleet.rehearsal.stress;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.assessment.SimulatedStart;
@@ -10,9 +11,13 @@ import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.rehearsal.scenario.CheckedScenario;
 import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.rehearsal.scenario.InMemoryScenario;
+import io.hotfleet.report.Format;
+import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.scenario.ScenarioVerdict;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressReport.Subject;
+import io.hotfleet.report.stress.StressSections;
+import io.hotfleet.report.wording.Language;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +68,22 @@ final class StressRuns {
     static EndedScenario simulate(String file) {
         return new InMemoryScenario(CheckedScenario.of(Sources.read(file), VENDOR.catalogue()), VENDOR.catalogue())
                 .run();
+    }
+
+    static List<String> assumed(Subject subject) {
+        return subject.assumes().stream().map(StressReport.Assumption::kind).toList();
+    }
+
+    static String page(StressReport report) {
+        return Language.EN
+                .render(() -> HtmlReport.fragment(new StressSections(report).withPictures()))
+                .toString();
+    }
+
+    /// Without its line breaks and indentation.
+    static String text(StressReport report) {
+        return new String(new StressSections(report).document(Language.EN).render(Format.TEXT), UTF_8)
+                .replaceAll("\\s+", " ");
     }
 
     static void assertEvidence(StressReport.Weakness weakness) {

@@ -2,6 +2,7 @@ package io.hotfleet.report.stress;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.StressText;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import java.time.Instant;
 import java.util.List;
@@ -29,9 +30,26 @@ public record StressReport(
         List<Message> notes,
 
         @Schema(description = "Whether eligible machines need no restart in the tested month.")
-        boolean hotpatchMonth) {
-    /// node-simulator 0.6.0 sends no notes.
+        boolean hotpatchMonth,
+
+        @Schema(description = "The groups that Hotfleet guessed. They are not among the subjects.")
+        List<ProposedGroup> proposedGroups,
+
+        @Schema(description = "How many machines are in no service and no proposed group.")
+        int serversWithoutService,
+
+        @Schema(description = "The moves of all free remedies, which were tested together.")
+        List<Move> moves,
+
+        @Schema(
+                description =
+                        "The services, other than pairs, that can still be stopped after all free remedies; empty without moves.")
+        List<String> endangeredAfterMoves) {
+    /// node-simulator 0.6.0 sends no notes, and 0.7.0 neither proposed groups nor moves.
     public StressReport {
+        proposedGroups = Objects.requireNonNullElse(proposedGroups, List.of());
+        moves = Objects.requireNonNullElse(moves, List.of());
+        endangeredAfterMoves = Objects.requireNonNullElse(endangeredAfterMoves, List.of());
         notes = Objects.requireNonNullElse(
                 notes, warnings.stream().map(Message::english).toList());
     }
@@ -101,10 +119,7 @@ public record StressReport(
             @Schema(description = "The minutes of the month for which patching alone stops it.")
             long outageMinutes,
 
-            @Schema(
-                    description =
-                            "It survives a faulty update that shows within this many minutes of an installation; null unless survivesFaultyUpdate is true.")
-            @Nullable
+            @Schema(description = "The same as crashMinutes; null unless survivesFaultyUpdate is true.") @Nullable
             Long faultyUpdateMinutes,
 
             @Schema(description = "What helps against single failures without a further machine.") @Nullable
@@ -117,7 +132,18 @@ public record StressReport(
             List<Place> places,
 
             @Schema(description = "The hosts that may not restart, because that would stop it.")
-            List<String> heldHosts) {
+            List<String> heldHosts,
+
+            @Schema(
+                    description =
+                            "It survives a stop error or boot loop that shows within this many minutes of an installation; null if one that was tried stops it.")
+            @Nullable
+            Long crashMinutes,
+
+            @Schema(
+                    description =
+                            "Whether it only repeats a cluster, or keeps doubtful names or a doubtful cluster apart. It is no service then, and counts nowhere.")
+            boolean auxiliary) {
         /// node-simulator 0.6.0 sends none of the lists.
         public Subject {
             members = Objects.requireNonNullElse(members, List.of());
@@ -126,10 +152,11 @@ public record StressReport(
             heldHosts = Objects.requireNonNullElse(heldHosts, List.of());
         }
 
-        public static Subject untested(String name, String kind, List<String> members, boolean claimed, Message why) {
+        public static Subject untested(
+                String name, String kind, List<String> members, boolean claimed, boolean auxiliary, Message why) {
             return new Subject(
                     name, kind, null, false, false, false, null, 0, 0, null, null, why, null, null, null, members,
-                    claimed, List.of(), 0, null, null, null, List.of(), List.of());
+                    claimed, List.of(), 0, null, null, null, List.of(), List.of(), null, auxiliary);
         }
 
         public Subject with(Picture drawn) {
@@ -157,7 +184,9 @@ public record StressReport(
                     freeRemedy,
                     addedMachines,
                     places,
-                    heldHosts);
+                    heldHosts,
+                    crashMinutes,
+                    auxiliary);
         }
 
         /// A claimed cluster that could not be tested passes, unless a failure is known to stop it.
@@ -172,7 +201,7 @@ public record StressReport(
     public record Assumption(
             @Schema(
                     description =
-                            "separate-hosts, one-domain, anti-affinity, one-location, no-witness, independent-witness or running.")
+                            "one-member, separate-hosts, one-domain, anti-affinity, one-location, no-witness, independent-witness or running.")
             String kind,
 
             @Schema(description = "What is assumed, in English.")
@@ -205,7 +234,45 @@ public record StressReport(
             Long minutesAtRisk,
 
             @Schema(description = "The worst case that is left.") @Nullable
-            Message remaining) {}
+            Message remaining,
+
+            @Schema(description = "Whether one of its moves may be undone unless there is an anti-affinity rule.")
+            boolean antiAffinity) {
+        /// The change, with the rule that it needs.
+        public Message withRule() {
+            return antiAffinity ? StressText.STRESS_WITH_RULE.of(message) : message;
+        }
+    }
+
+    @Schema(name = "StressMove")
+    @JsonInclude(JsonInclude.Include.ALWAYS)
+    public record Move(
+            @Schema(description = "The machine to move.") String guest,
+
+            @Schema(description = "The host or place that it leaves.")
+            String from,
+
+            @Schema(description = "Its new host; null if no other is known.") @Nullable
+            String to,
+
+            @Schema(description = "The subjects whose free remedy has this move.")
+            List<String> services,
+
+            @Schema(description = "The move, in English.") String text,
+
+            @Schema(description = "The same as a code with arguments.")
+            Message message,
+
+            @Schema(description = "Whether it may be undone unless there is an anti-affinity rule.")
+            boolean antiAffinity) {}
+
+    @Schema(name = "StressProposedGroup")
+    public record ProposedGroup(
+            @Schema(description = "Its name.") String name,
+            @Schema(description = "Its machines.") List<String> members,
+
+            @Schema(description = "The hosts whose failure would stop it.")
+            List<String> stoppingHosts) {}
 
     @Schema(name = "StressPlace")
     public record Place(
@@ -280,8 +347,13 @@ public record StressReport(
             @Schema(description = "The subjects that a faulty update with a restart stops.")
             int faultyWithoutHotpatching) {}
 
-    /// Whether every subject survives, or fails only as any pair does.
+    /// The subjects that get a line.
+    public List<Subject> services() {
+        return subjects.stream().filter(subject -> !subject.auxiliary()).toList();
+    }
+
+    /// Whether every service survives, or fails only as any pair does.
     public boolean passes() {
-        return subjects.stream().allMatch(Subject::passes);
+        return services().stream().allMatch(Subject::passes);
     }
 }

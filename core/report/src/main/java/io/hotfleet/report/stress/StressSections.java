@@ -3,6 +3,7 @@ package io.hotfleet.report.stress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hotfleet.domain.cluster.GroupNames;
+import io.hotfleet.domain.fleet.UpdateFault;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ScenarioText;
@@ -13,6 +14,7 @@ import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.JsonReport;
 import io.hotfleet.report.TextReport;
 import io.hotfleet.report.section.Section;
+import io.hotfleet.report.stress.StressReport.ProposedGroup;
 import io.hotfleet.report.stress.StressReport.Subject;
 import io.hotfleet.report.stress.StressReport.Weakness;
 import io.hotfleet.report.wording.Language;
@@ -58,9 +60,19 @@ public record StressSections(StressReport report) {
     }
 
     public List<String> verdict() {
-        List<Subject> all = report.subjects();
+        List<Message> lines = new ArrayList<>(summary());
+        if (report.serversWithoutService() > 0) {
+            lines.add(StressText.STRESS_WITHOUT_SERVICE.of(report.serversWithoutService()));
+        }
+        return lines.stream().map(StressSections::text).toList();
+    }
+
+    private List<Message> summary() {
+        List<Subject> all = report.services();
         if (all.isEmpty()) {
-            return List.of(text(StressText.STRESS_NO_SUBJECTS.of()));
+            boolean hasGuesses =
+                    !report.proposedGroups().isEmpty() || !report.subjects().isEmpty();
+            return List.of((hasGuesses ? StressText.STRESS_ONLY_GUESSES : StressText.STRESS_NO_SUBJECTS).of());
         }
         List<Message> lines = new ArrayList<>();
         List<String> stopped = names(Subject::stoppedByPatching);
@@ -80,20 +92,20 @@ public record StressSections(StressReport report) {
         if (report.hotpatchMonth()) {
             lines.add(StressText.STRESS_HOTPATCH_MONTH.of());
         }
-        return lines.stream().map(StressSections::text).toList();
+        return lines;
     }
 
     private void count(List<Message> counts, StressText text, Predicate<Subject> which) {
-        long count = report.subjects().stream().filter(which).count();
+        long count = report.services().stream().filter(which).count();
         if (count > 0) {
             counts.add(text.of(count));
         }
     }
 
     public List<Section> withPictures() {
-        StressTable table = new StressTable(report.subjects());
+        StressTable table = new StressTable(report.services());
         List<Section> sections = new ArrayList<>(answer(() -> table.asPage(PAGE_ROWS_MAX)));
-        HostsPicture.of(report.subjects()).ifPresent(sections::add);
+        HostsPicture.of(report.services()).ifPresent(sections::add);
         sections.addAll(advice());
         cases(table).ifPresent(sections::add);
         sections.addAll(notes());
@@ -101,29 +113,58 @@ public record StressSections(StressReport report) {
     }
 
     private List<Section> asText() {
-        List<Section> sections = new ArrayList<>(answer(() -> new StressTable(report.subjects()).asText(LINES_MAX)));
+        List<Section> sections = new ArrayList<>(answer(() -> new StressTable(report.services()).asText(LINES_MAX)));
         sections.addAll(advice());
         sections.addAll(notes());
         return sections;
     }
 
     private List<Section> answer(Supplier<List<Section.Block>> table) {
-        return report.subjects().isEmpty()
-                ? List.of()
-                : List.of(new Section("failures", text(StressText.STRESS_FAILURES.of()), table.get()));
+        List<Section> sections = new ArrayList<>();
+        if (!report.services().isEmpty()) {
+            sections.add(new Section("failures", text(StressText.STRESS_FAILURES.of()), table.get()));
+        }
+        MoveSection.of(report).ifPresent(sections::add);
+        add(sections, "proposed", StressText.STRESS_PROPOSED.of(), proposedGroups());
+        return sections;
+    }
+
+    private List<Message> proposedGroups() {
+        List<ProposedGroup> groups = report.proposedGroups();
+        if (groups.isEmpty()) {
+            return List.of();
+        }
+        List<Message> stopping = groups.stream()
+                .filter(group -> !group.stoppingHosts().isEmpty())
+                .map(group -> StressText.STRESS_PROPOSED_STOPS.of(
+                        GroupNames.readable(group.name()),
+                        Message.joined(
+                                StressText.STRESS_OR.of(),
+                                group.stoppingHosts().stream()
+                                        .map(Message::verbatim)
+                                        .toList())))
+                .toList();
+        List<String> names = groups.stream()
+                .map(ProposedGroup::name)
+                .map(GroupNames::readable)
+                .toList();
+
+        List<Message> lines = new ArrayList<>(limited(stopping, LINES_MAX));
+        lines.add(StressText.STRESS_PROPOSED_UNTESTED.of(groups.size(), Words.names(names, NAMES_MAX)));
+        return lines;
     }
 
     private List<Section> advice() {
         List<Section> sections = new ArrayList<>();
         add(sections, "additions", StressText.STRESS_MORE_MACHINES.of(), sharedLines(StressSections::addedMachines));
-        add(sections, "faulty", StressText.STRESS_FAULTY.of(), sharedLines(StressSections::faultyUpdate));
+        add(sections, "faulty", StressText.STRESS_FAULTY.of(), faultyUpdates());
         add(sections, "year", StressText.STRESS_YEAR.of(), year());
         return sections;
     }
 
     private List<Section> notes() {
         List<Message> notes = new ArrayList<>(limited(report.notes(), WARNINGS_MAX));
-        if (!report.subjects().isEmpty()) {
+        if (!report.services().isEmpty()) {
             notes.add(StressText.STRESS_LIMITS.of());
         }
         List<Section> sections = new ArrayList<>();
@@ -159,7 +200,7 @@ public record StressSections(StressReport report) {
     /// Subjects with the same statement share its line.
     private List<Message> sharedLines(Function<Subject, Optional<Message>> statement) {
         Map<Message, List<Subject>> lines = new LinkedHashMap<>();
-        for (Subject subject : report.subjects()) {
+        for (Subject subject : report.services()) {
             statement.apply(subject).ifPresent(line -> lines.computeIfAbsent(line, absent -> new ArrayList<>())
                     .add(subject));
         }
@@ -183,15 +224,28 @@ public record StressSections(StressReport report) {
                 StressText.STRESS_SENTENCE.of(change), StressText.STRESS_REMAINS.of(added.remaining())));
     }
 
-    private static Optional<Message> faultyUpdate(Subject subject) {
-        Weakness faulty = subject.faultyUpdate();
-        if (faulty != null) {
-            return Optional.of(StressText.STRESS_FAULTY_LINE.of(faulty.message(), remedyOf(faulty)));
+    private List<Message> faultyUpdates() {
+        List<Message> lines = new ArrayList<>(sharedLines(StressSections::faultyUpdate));
+        if (report.services().stream().anyMatch(subject -> subject.crashMinutes() != null)) {
+            lines.add(StressText.STRESS_FAULTY_COVERS.of(UpdateFault.DEFAULT_DELAY));
         }
-        return Optional.ofNullable(subject.faultyUpdateMinutes())
+        return lines;
+    }
+
+    private static Optional<Message> faultyUpdate(Subject subject) {
+        // node-simulator 0.7.0 sends only the older field.
+        Optional<Message> limit = Optional.ofNullable(subject.crashMinutes())
+                .or(() -> Optional.ofNullable(subject.faultyUpdateMinutes()))
                 .map(minutes -> minutes == 0
                         ? StressText.STRESS_FAULTY_NO_TIME.of()
                         : StressText.STRESS_FAULTY_LIMIT.of(Duration.ofMinutes(minutes)));
+        Weakness faulty = subject.faultyUpdate();
+        if (faulty == null) {
+            return limit;
+        }
+        Message stops = StressText.STRESS_FAULTY_LINE.of(faulty.message(), remedyOf(faulty));
+        return Optional.of(limit.map(crashes -> StressText.STRESS_FAULTY_BUT.of(stops, crashes))
+                .orElse(stops));
     }
 
     private List<Message> year() {
@@ -204,7 +258,7 @@ public record StressSections(StressReport report) {
         if (!omitted.isEmpty()) {
             lines.add(StressText.STRESS_YEAR_OMITS.of(Words.names(omitted, NAMES_MAX)));
         }
-        if (omitted.size() < report.subjects().size()) {
+        if (omitted.size() < report.services().size()) {
             lines.add(
                     StressText.STRESS_YEAR_MINUTES.of(year.minutesWithHotpatching(), year.minutesWithoutHotpatching()));
         }
@@ -226,7 +280,7 @@ public record StressSections(StressReport report) {
     }
 
     private List<String> names(Predicate<Subject> which) {
-        return report.subjects().stream()
+        return report.services().stream()
                 .filter(which)
                 .map(Subject::name)
                 .map(GroupNames::readable)

@@ -132,7 +132,7 @@ public final class StressTable {
                 verdict,
                 cause(subject),
                 assumed.isEmpty() ? "" : text(StressText.STRESS_ASSUMES.of(Message.joined("; ", assumed))),
-                text(free == null ? noRemedy.of() : free.message()),
+                text(free == null ? noRemedy.of() : free.withRule()),
                 text(free == null ? presentRisk(subject) : riskAfter(free, subject)));
     }
 

@@ -122,7 +122,8 @@ class UploadInBrowserTest {
                 .path("subjects")
                 .valueStream()
                 .filter(one -> !one.path("survives").asBoolean(true)
-                        && !one.path("pair").asBoolean())
+                        && !one.path("pair").asBoolean()
+                        && !one.path("auxiliary").asBoolean())
                 .map(one -> one.path("name").asText() + " stops "
                         + one.at("/failure/text").asText())
                 .toList();
