@@ -370,6 +370,8 @@ public final class Dependencies {
                                             .filter(numbers::contains)
                                             .count()
                                     > 1)
+                    // A group with limits may let its controllers restart together.
+                    .filter(group -> group.spec().limits().isDefault())
                     .flatMap(group -> group.machines().stream())
                     .collect(Collectors.toSet());
             List<Place> uncovered = all.stream()

@@ -2,6 +2,7 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.LimitsBody;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
@@ -232,6 +233,17 @@ class GroupLimitsTest extends HostStory {
         assertThat(open()).isEmpty();
         assertThat(problems(ProblemKind.BLOCKED)).containsExactly("web-1", "web-2");
         assertThat(refusal("web-1")).contains("group web needs 2 members, and only 2 are in the fleet");
+    }
+
+    @Test
+    void controllersInAFarmStillRestartOneAtATime() {
+        inJanuary();
+        create(AUTO);
+        roles = List.of("domain-controller");
+        servers("dc", 4);
+        fleet.register(new MachineGroup("dc", MachineGroup.Kind.GENERAL, names("dc", 4), GroupLimits.PROPOSAL));
+
+        assertThat(turns()).isEqualTo("1 1 1 1");
     }
 
     private void createFarm(int members, Object most, Object least, String... settings) {
