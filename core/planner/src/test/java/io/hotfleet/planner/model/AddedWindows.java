@@ -53,6 +53,10 @@ final class AddedWindows {
         world.policy = addTo(world.policy);
     }
 
+    boolean exist() {
+        return active;
+    }
+
     void happen(Simulation simulation, Dice dice) {
         if (active && dice.oneIn(12)) {
             choose(dice);

@@ -27,6 +27,13 @@ final class Coverage {
         SUSPICION(0, 100),
         /// A restart of a node whose cluster was pruned.
         CLAIM_AFTER_PRUNE(0, 30),
+        FARM_RESTARTS_TOGETHER(0, 50),
+        FARM_SPARES_DEAD_MEMBER(0, 100),
+        FARM_WAIT(0, 50),
+        LATE_RING(0, 200),
+        LATE_MONTH(0, 200),
+        /// A controller restarts while another one is down, in a fleet with several domains.
+        LOST_CONTROLLER(0, 500),
         WITHDRAWAL(0, 30),
         // In histories with hosts, the restarts that take guests down.
         HOST_UPDATE(0, 3),
@@ -42,6 +49,8 @@ final class Coverage {
         GUESTS_STAY_OFF(0, 50),
         RING_AWAITS_GUESTS(0, 200),
         GUESTS_OFF_FOR_OTHER_REASONS(0, 20),
+        HOST_OF_FARM(0, 50),
+        HOST_OF_DOMAINS(0, 50),
         NO_ALARM(0, 1);
 
         static final Set<Rule> GENERAL = EnumSet.range(RING_ORDER, WITHDRAWAL);

@@ -14,6 +14,11 @@ final class Dice {
         random = new SplittableRandom(seed);
     }
 
+    /// A stream for one feature of a history, so that adding the feature leaves the histories without it as they are.
+    static Dice forFeature(long seed, Enum<?> feature) {
+        return new Dice(new Dice(seed).seed() + feature.name().hashCode());
+    }
+
     long seed() {
         return random.nextLong();
     }

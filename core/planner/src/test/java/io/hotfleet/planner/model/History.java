@@ -31,7 +31,13 @@ public final class History {
         STOPS(5),
         PRUNED_CLUSTER(8),
         HELD_MONTH(7),
-        UNATTENDED_MONTH(7);
+        UNATTENDED_MONTH(7),
+        FARM(13),
+        LATE_RINGS(13),
+        DOMAINS(13);
+
+        /// These are drawn from streams of their own.
+        static final Set<Feature> INDEPENDENT = Set.of(FARM, LATE_RINGS, DOMAINS);
 
         private final int oneIn;
 
@@ -69,16 +75,21 @@ public final class History {
         boolean isCalm = dice.below(100) < CALM_PERCENT;
         int rarity = dice.of(1, 2, 2, 4);
         Set<Feature> features = EnumSet.allOf(Feature.class);
-        features.removeIf(feature -> !dice.oneIn(isCalm ? 2 * feature.oneIn : feature.oneIn));
+        features.removeIf(feature -> Feature.INDEPENDENT.contains(feature)
+                ? !Dice.forFeature(seed, feature).oneIn(feature.oneIn)
+                : !dice.oneIn(isCalm ? 2 * feature.oneIn : feature.oneIn));
         List<Event.Kind> kinds = Stream.of(Event.Kind.values())
                 .filter(kind -> isCalm ? kind.isCalm() : kind.isBasic() || dice.oneIn(rarity))
                 .flatMap(kind -> Collections.nCopies(kind.weight * (kind.isBasic() ? 2 : 1 + rarity), kind).stream())
                 .toList();
+        int events = isCalm ? CALM_EVENTS : EVENTS;
+        // A larger fleet or a further month takes the time of half the events.
+        boolean isLarge = features.contains(Feature.FARM) || features.contains(Feature.LATE_RINGS);
         return new History(
                 seed,
                 features,
                 Stream.generate(() -> new Event(dice.pick(kinds), dice.seed()))
-                        .limit(isCalm ? CALM_EVENTS : EVENTS)
+                        .limit(isLarge ? events / 2 : events)
                         .toList());
     }
 
@@ -119,6 +130,7 @@ public final class History {
         try {
             simulation.registrar.create(store, dice);
             simulation.world.holdsLetRingsContinue = features.contains(Feature.HOLDS_LET_RINGS_CONTINUE);
+            features.forEach(feature -> begin(feature, simulation, Dice.forFeature(~seed, feature)));
             simulation.passUntil(simulation.world.now + 1);
             simulation.round();
             if (features.contains(Feature.EMERGENCY)) {
@@ -135,14 +147,25 @@ public final class History {
                 afterEvent.accept(simulation.world);
             }
             new Recovery(simulation).run(dice);
-            if (features.contains(Feature.UNATTENDED_MONTH)) {
+            if (features.contains(Feature.LATE_RINGS) && dice.oneIn(2)) {
+                new LateMonth(simulation, simulation.world).run(dice);
+            } else if (features.contains(Feature.UNATTENDED_MONTH)) {
                 new Unattended(simulation).run(dice);
-            } else if (features.contains(Feature.HELD_MONTH)) {
+            } else if (features.contains(Feature.HELD_MONTH) && !features.contains(Feature.LATE_RINGS)) {
                 new HeldMonth(simulation, simulation.world).run(dice);
             }
             return new Run(simulation.world, null);
         } catch (RuntimeException e) {
             return new Run(simulation.world, e);
+        }
+    }
+
+    private static void begin(Feature feature, Simulation simulation, Dice dice) {
+        switch (feature) {
+            case FARM -> simulation.world.farm.create(simulation, dice);
+            case LATE_RINGS -> simulation.world.late.begin(simulation);
+            case DOMAINS -> simulation.world.roles.createDomains(simulation, dice);
+            default -> {}
         }
     }
 
@@ -159,6 +182,9 @@ public final class History {
             case PRUNED_CLUSTER -> new ChangingFacts(simulation, world, dice).pruneCluster();
             case MALFUNCTIONS -> world.malfunctions.happen(simulation, dice);
             case CUMULATIVE_CHOICES -> world.choices.happen(simulation, dice);
+            case FARM -> world.farm.happen(simulation, dice);
+            case LATE_RINGS -> world.late.happen(simulation, dice);
+            case DOMAINS -> world.roles.loseController(simulation, dice);
             case UNDO_BY_KB -> {
                 if (dice.oneIn(8)) {
                     simulation.operator.undoByKb(dice);

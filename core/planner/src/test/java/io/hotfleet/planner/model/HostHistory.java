@@ -126,12 +126,13 @@ public final class HostHistory {
 
     private void register(Server server) {
         world.fleet.register(new MachineSpec(
-                server.name,
-                new Standing.Told(Update.PRODUCT, server.has.kb, null, null),
-                server.roles,
-                server.cluster,
-                server.cluster == null ? world.window : null,
-                null));
+                        server.name,
+                        new Standing.Told(Update.PRODUCT, server.has.kb, null, null),
+                        server.roles,
+                        server.cluster,
+                        server.cluster == null ? world.window : null,
+                        null)
+                .withDomain(server.domain));
         boolean mayStartLate = world.has(Feature.FAULTS) && !world.has(Feature.NO_HEARTBEATS);
         server.startDelay += mayStartLate && dice.oneIn(4) ? 24 : 0;
         server.isSlow = world.has(Feature.SLOW_GUESTS) && server.host != null && dice.oneIn(3);
@@ -168,11 +169,16 @@ public final class HostHistory {
                         List.of(),
                         Objects.toString(service.witness(), null),
                         Quorum.Mode.DEFAULT));
-            case GROUP -> fleet.register(new MachineGroup(service.name(), MachineGroup.Kind.GENERAL, names));
+            case GROUP ->
+                fleet.register(new MachineGroup(
+                        service.name(),
+                        MachineGroup.Kind.GENERAL,
+                        names,
+                        service.limits().declared()));
             case AVAILABILITY_GROUP ->
                 fleet.register(new MachineGroup(service.name(), MachineGroup.Kind.AVAILABILITY_GROUP, names));
             case CONTROLLERS -> {
-                if (dice.oneIn(2)) {
+                if (world.has(Feature.DOMAINS) ? estate.hasGroupPerDomain : dice.oneIn(2)) {
                     fleet.register(new MachineGroup(service.name(), MachineGroup.Kind.DOMAIN_CONTROLLERS, names));
                 }
             }

@@ -40,7 +40,9 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
                     !needsEveryNode || isAccepted || service.members().stream().noneMatch(down::contains),
                     "no node goes down while its witness has failed",
                     machine);
+            checkLimits(service, machine, isKnownDown);
         }
+        checkTurnAmongDomains(machine);
         for (Server guest : down.subList(1, down.size())) {
             check(
                     !guest.up
@@ -70,6 +72,43 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
         if (down.size() > 1) {
             noteRestartOfHost(machine);
         }
+    }
+
+    /// A host that carries more members than the group can spare restarts while all others are up.
+    private void checkLimits(VirtualEstate.Redundancy group, Server machine, Predicate<Server> isKnownDown) {
+        List<Server> down = world.estate.downWith(machine);
+        boolean takesAny = group.members().stream().anyMatch(member -> member.up && down.contains(member));
+        if (group.limits().equals(StatedLimits.NONE) || !takesAny) {
+            return;
+        }
+        long carried = group.members().stream().filter(down::contains).count();
+        List<Server> away = group.members().stream()
+                .filter(isKnownDown.and(member -> !down.contains(member)))
+                .toList();
+        if (down.size() > 1) {
+            world.coverage.judged(Coverage.Rule.HOST_OF_FARM);
+        }
+        check(
+                away.isEmpty()
+                        || carried + away.size()
+                                <= group.limits().spare(group.members().size()),
+                "no restart exceeds a group's limits",
+                machine,
+                away);
+    }
+
+    /// Without a group for each, the controllers of all domains take turns.
+    private void checkTurnAmongDomains(Server machine) {
+        VirtualEstate estate = world.estate;
+        if (estate.downWith(machine).stream().skip(1).anyMatch(guest -> guest.domain != null)) {
+            world.coverage.judged(Coverage.Rule.HOST_OF_DOMAINS);
+        }
+        check(
+                machine.domain == null
+                        || estate.hasGroupPerDomain
+                        || estate.servers.stream().noneMatch(other -> other.domain != null && other.isRestarting()),
+                "controllers that no group covers take turns, whatever their domains",
+                machine);
     }
 
     private void noteRestartOfHost(Server host) {
@@ -194,6 +233,7 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
             boolean isAboutSlowGuest = world.has(Feature.SLOW_GUESTS)
                     && (problem.kind() == ProblemKind.GUEST_OVERDUE
                             || problem.kind() == ProblemKind.STALLED
+                            || problem.kind() == ProblemKind.WINDOW_MISSED
                             || problem.id().equals("NODE_REPORT"));
             check(
                     problem.kind() == ProblemKind.HOST_HELD

@@ -48,7 +48,11 @@ final class HostWorld {
         COPY(3),
 
         /// After the month's update, some hosts start no virtual machine until they are repaired.
-        BROKEN_HOSTS(5);
+        BROKEN_HOSTS(5),
+
+        // These two shape the estate, and are drawn from streams of their own.
+        DOMAINS(13),
+        FARM(13);
 
         private final int oneIn;
 
@@ -79,8 +83,11 @@ final class HostWorld {
 
     HostWorld(long seed) {
         dice = new Dice(seed);
-        estate = new VirtualEstate(dice);
-        features.removeIf(feature -> !dice.oneIn(feature.oneIn));
+        Set<Feature> shaping = Set.of(Feature.DOMAINS, Feature.FARM);
+        features.removeIf(feature ->
+                shaping.contains(feature) && !Dice.forFeature(seed, feature).oneIn(feature.oneIn));
+        estate = new VirtualEstate(dice, has(Feature.DOMAINS), has(Feature.FARM));
+        features.removeIf(feature -> !shaping.contains(feature) && !dice.oneIn(feature.oneIn));
         window = has(Feature.WINDOW) ? MaintenanceWindow.parse("saturday 22:00 6 UTC") : null;
         otherVms = new OtherVms(this);
         for (int months = has(Feature.HOTPATCH_MONTH) ? 2 : 4; months > 0; months--) {

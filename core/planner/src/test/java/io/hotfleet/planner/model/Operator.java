@@ -44,8 +44,8 @@ record Operator(World world) {
         liftHoldsOfLostRings(wanted);
         // An order cannot undo what machines have already begun.
         boolean busy = world.machines.stream().anyMatch(machine -> machine.work != null);
-        return world.schedules.withRingWindows(
-                world.added.addTo(wanted.with(PolicySetting.ORDER, (busy ? world.policy : wanted).orders())));
+        return world.schedules.withRingWindows(world.added.addTo(
+                world.late.addTo(wanted).with(PolicySetting.ORDER, (busy ? world.policy : wanted).orders())));
     }
 
     /// A policy that lacks a held ring is refused.

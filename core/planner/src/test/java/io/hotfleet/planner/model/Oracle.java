@@ -69,6 +69,7 @@ final class Oracle {
                 checkOpen(machine, command, feed);
             }
         }
+        world.farm.afterRound(feed);
     }
 
     private void checkMachines() {
@@ -112,6 +113,7 @@ final class Oracle {
         }
         world.noteApart(rollout);
         pilots.observe(rollout);
+        world.late.observe(rollout);
         if (state.name() == RolloutState.Name.FINISHED) {
             world.everFinished.add(id);
             world.expedites.ended(id);
@@ -176,7 +178,8 @@ final class Oracle {
             }
         }
         if (command.restart()) {
-            for (Machine partner : world.partners(machine)) {
+            world.farm.checkOpen(machine, feed);
+            for (Machine partner : world.exclusivePartners(machine)) {
                 check(!partner.signedOff, "a restart is withdrawn when a partner goes down", machine, partner);
                 check(
                         !partner.isRestarting()
@@ -292,7 +295,8 @@ final class Oracle {
             }
         } else if (work.command() != null) {
             boolean doubtful = world.isMissing(machine)
-                    || (work.restart() && world.needs(machine).anyMatch(world::isMissing));
+                    || (work.restart() && world.needs(machine).anyMatch(world::isMissing))
+                    || (work.restart() && world.farm.mayHaveWithdrawnRestart(machine));
             check(!decided || doubtful, "an open command gets its slot", machine, work.command(), refusal.get());
         } else if (work.action() == Command.Action.UNINSTALL && machine.seq == machine.seqInLastRound) {
             check(
@@ -384,7 +388,8 @@ final class Oracle {
                 && !world.partners(machine).isEmpty()) {
             world.coverage.judged(Coverage.Rule.CLAIM_AFTER_PRUNE);
         }
-        for (Machine partner : world.partners(machine)) {
+        world.farm.checkRestart(machine);
+        for (Machine partner : world.exclusivePartners(machine)) {
             check(!partner.isRestarting(), "partners never restart together", machine, partner);
             check(
                     !world.heartbeats || partner.lastSeen > 0,

@@ -67,6 +67,7 @@ final class PilotOracle {
     void checkFirstRing(Machine machine, Update update) {
         List<Machine> awaited = world.ring(0).stream()
                 .filter(pilot -> machine.ring > 0 && pilot.runs(update) && !rings.mayBePassed(pilot, update))
+                .filter(pilot -> !world.late.mayPass(machine, pilot, update))
                 .toList();
         if (!awaited.isEmpty()) {
             world.coverage.judged(Coverage.Rule.PILOTS_FIRST);

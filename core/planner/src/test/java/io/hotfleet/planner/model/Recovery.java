@@ -270,7 +270,9 @@ final class Recovery {
     }
 
     private boolean canRestart(Machine machine) {
-        return !world.isNeededForQuorum(machine) && world.needs(machine).noneMatch(partner -> partner.off);
+        return !world.isNeededForQuorum(machine)
+                && world.needsEach(machine).noneMatch(partner -> partner.off)
+                && world.farm.canSpare(machine);
     }
 
     private Stream<Machine> healthy() {

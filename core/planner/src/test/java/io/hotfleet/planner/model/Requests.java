@@ -48,7 +48,10 @@ final class Requests {
     ///
     /// @param update whose rollout an undo concerns
     void submit(RequestAction action, Machine one, Update update, Dice dice) {
-        String target = dice.pick(List.of(one.name, one.unit(), "*"));
+        submit(action, dice.pick(List.of(one.name, one.unit(), "*")), update, dice);
+    }
+
+    void submit(RequestAction action, String target, Update update, Dice dice) {
         int minutes = dice.of(5, 240, 240, 3 * World.DAY);
         Scope scope = new Scope(
                 action,

@@ -50,8 +50,9 @@ final class RingOracle {
                         || !world.ring(0).isEmpty()
                         || world.suspicions.mayExist()
                         || world.machines.stream()
-                                .allMatch(machine ->
-                                        ChosenRings.named(world, machine) >= 0 || wouldLoseProtection(machine, 0)),
+                                .allMatch(machine -> ChosenRings.named(world, machine) >= 0
+                                        || wouldLoseProtection(machine, 0)
+                                        || world.unit(machine).stream().anyMatch(world.roles::isOnlyController)),
                 "a first ring with a share is empty only under suspicion");
     }
 
@@ -128,6 +129,10 @@ final class RingOracle {
                 if (isAutomatic(machine, ring)) {
                     world.suspicions.checkAppointment(machine);
                     check(
+                            !world.isPilot(ring) || !world.roles.isOnlyController(machine),
+                            "a domain's only controller is not chosen as a pilot",
+                            machine);
+                    check(
                             !wouldLoseProtection(machine, ring),
                             "no automatic move takes a window, freeze or hold away",
                             machine);
@@ -192,7 +197,10 @@ final class RingOracle {
                     || (!isInAHurry
                             && update.rollout.equals(update.skippedAs)
                             && (ChosenRings.named(world, machine) >= 0 || (!hasPilots && world.isPilot(earlier))));
-            if (earlier.ring >= machine.ring || !goesFirst || isDelayed(earlier, update)) {
+            if (earlier.ring >= machine.ring
+                    || !goesFirst
+                    || isDelayed(earlier, update)
+                    || (earlier.runs(update) && world.late.mayPass(machine, earlier, update))) {
                 continue;
             }
             for (Update theirs : world.vendor.updates) {

@@ -3,6 +3,8 @@ package io.hotfleet.planner.model;
 import static io.hotfleet.planner.model.Violation.check;
 
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.fleet.FailureGate;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.topology.ClusterSpec;
@@ -18,10 +20,34 @@ import java.util.stream.Stream;
 final class RoleOracle {
     private final World world;
     private final Set<Machine> controllers = new HashSet<>();
+
+    /// Empty unless the fleet has several domains.
+    private final Map<Machine, String> domains = new HashMap<>();
+
     private final Map<Machine, Long> signedOffSince = new HashMap<>();
 
     RoleOracle(World world) {
         this.world = world;
+    }
+
+    /// Each machine is in one of two domains, and about half of them are controllers. Their agents report both.
+    void createDomains(Simulation simulation, Dice dice) {
+        simulation.operator.setPolicy(world.policy.with(PolicySetting.FAILURE_GATE, FailureGate.AUTO));
+        for (Machine machine : world.machines) {
+            domains.put(machine, dice.pick(List.of("north.example", "south.example")));
+            if (dice.oneIn(2)) {
+                controllers.add(machine);
+                world.log(machine, "is a controller of", domains.get(machine));
+            }
+            reportFacts(machine);
+        }
+    }
+
+    void loseController(Simulation simulation, Dice dice) {
+        if (dice.oneIn(20)) {
+            dice.find(world.machines, one -> one.isIdle() && controllers.contains(one))
+                    .ifPresent(controller -> simulation.agents.switchOff(controller, true));
+        }
     }
 
     /// A machine is promoted or demoted while nothing is being commanded.
@@ -48,11 +74,30 @@ final class RoleOracle {
         world.fleet.reportFacts(
                 machine.number,
                 new Membership.Reported(
-                        controllers.contains(machine) ? List.of("dc") : List.of(), machine.claim, null, hardwareId));
+                        controllers.contains(machine) ? List.of("dc") : List.of(),
+                        machine.claim,
+                        null,
+                        hardwareId,
+                        domains.get(machine)));
     }
 
     boolean isController(Machine machine) {
         return controllers.contains(machine);
+    }
+
+    /// Whether it is the only controller that the fleet knows of its domain.
+    boolean isOnlyController(Machine machine) {
+        return controllers.contains(machine)
+                && world.machines.stream()
+                        .noneMatch(other -> !other.equals(machine)
+                                && controllers.contains(other)
+                                && mayShareDomain(machine, other));
+    }
+
+    private boolean mayShareDomain(Machine one, Machine other) {
+        return !domains.containsKey(one)
+                || !domains.containsKey(other)
+                || domains.get(one).equals(domains.get(other));
     }
 
     /// The controllers from which only the role keeps this one apart.
@@ -66,7 +111,8 @@ final class RoleOracle {
 
     private boolean isInGroup(Machine controller) {
         return world.groups.stream()
-                .filter(group -> group.machines().contains(controller.name))
+                .filter(group ->
+                        !group.name().equals(Farm.NAME) && group.machines().contains(controller.name))
                 .anyMatch(group ->
                         members(group).stream().filter(controllers::contains).count() > 1);
     }
@@ -88,14 +134,24 @@ final class RoleOracle {
                         "no controller restarts beside one that has just gone down",
                         machine,
                         other);
-                check(
-                        world.machines.stream()
-                                .anyMatch(third ->
-                                        controllers.contains(third) && !third.equals(machine) && !third.signedOff),
-                        "the last controller that is up does not restart",
-                        machine);
+                checkThird(machine, other);
             }
         }
+    }
+
+    /// Controllers back each other up only within their domain.
+    private void checkThird(Machine machine, Machine lost) {
+        boolean isSameDomain =
+                domains.containsKey(machine) && domains.get(machine).equals(domains.get(lost));
+        if (!domains.isEmpty()) {
+            world.coverage.judged(Coverage.Rule.LOST_CONTROLLER);
+        }
+        check(
+                world.machines.stream()
+                        .filter(third -> controllers.contains(third) && !third.equals(machine) && !third.signedOff)
+                        .anyMatch(third -> !isSameDomain || mayShareDomain(machine, third)),
+                "the last controller of a domain that is up does not restart",
+                machine);
     }
 
     /// A group's second machine gets an update only when some member has had it for the soak.

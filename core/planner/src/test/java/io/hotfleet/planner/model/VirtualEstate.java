@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /// A random estate of hosts, nested hosts and guests as it really is, whatever the engine has been told.
 final class VirtualEstate {
+    /// In `allowOutages`, it covers every domain.
+    private static final String CONTROLLERS = "domain-controllers";
+
     final List<Server> servers = new ArrayList<>();
     final List<Server> hosts = new ArrayList<>();
     final List<Redundancy> services = new ArrayList<>();
@@ -23,6 +26,9 @@ final class VirtualEstate {
 
     final Set<Server> paused = new HashSet<>();
 
+    /// Whether each domain has a group of its controllers, in an estate with several.
+    boolean hasGroupPerDomain;
+
     private final Dice dice;
 
     static final class Server {
@@ -32,6 +38,8 @@ final class VirtualEstate {
         Server host;
         String cluster;
         List<String> roles = List.of();
+        /// Null unless it is a controller in an estate with several domains.
+        String domain;
         boolean isClusteredRole;
         /// Whether its host saves it, and does not turn it off.
         boolean isSaved;
@@ -131,18 +139,22 @@ final class VirtualEstate {
     /// Every cluster has three votes, so it needs two with or without dynamic quorum.
     ///
     /// @param witness null if it has three nodes, or its witness in the cloud
-    record Redundancy(String name, Kind kind, List<Server> members, Server witness) {
+    record Redundancy(String name, Kind kind, List<Server> members, Server witness, StatedLimits limits) {
+        Redundancy(String name, Kind kind, List<Server> members, Server witness) {
+            this(name, kind, members, witness, StatedLimits.NONE);
+        }
+
         List<Server> all() {
             return Stream.concat(members.stream(), Stream.ofNullable(witness)).toList();
         }
 
         boolean servesWithout(Predicate<Server> isDown) {
             long down = all().stream().filter(isDown).count();
-            return down < (kind == Kind.CLUSTER ? 2 : members.size());
+            return kind == Kind.CLUSTER ? down < 2 : members.size() - down >= limits.needed(members.size());
         }
     }
 
-    VirtualEstate(Dice dice) {
+    VirtualEstate(Dice dice, boolean hasDomains, boolean hasFarm) {
         this.dice = dice;
         if (dice.oneIn(3)) {
             hosts.addAll(add("node", dice.of(2, 3), false));
@@ -153,10 +165,12 @@ final class VirtualEstate {
             hosts.addAll(add("nested", 1, true));
         }
         hosts.forEach(host -> host.roles = List.of("hyper-v"));
-        if (!dice.oneIn(3)) {
+        if (hasDomains) {
+            addDomains();
+        } else if (!dice.oneIn(3)) {
             List<Server> controllers = add("dc", dice.of(2, 2, 3), true);
             controllers.forEach(controller -> controller.roles = List.of("domain-controller"));
-            services.add(new Redundancy("domain-controllers", Kind.CONTROLLERS, controllers, null));
+            services.add(new Redundancy(CONTROLLERS, Kind.CONTROLLERS, controllers, null));
         }
         if (dice.oneIn(2)) {
             addCluster("sql", add("sql", dice.of(2, 3), true));
@@ -165,11 +179,34 @@ final class VirtualEstate {
             services.add(new Redundancy(
                     "web", dice.oneIn(2) ? Kind.GROUP : Kind.AVAILABILITY_GROUP, add("web", 2, true), null));
         }
+        if (hasFarm) {
+            services.add(new Redundancy(
+                    "shop", Kind.GROUP, add("shop", dice.of(3, 4, 6), true), null, StatedLimits.random(dice)));
+        }
         add("app", dice.below(3), true);
         services.stream()
                 .map(Redundancy::name)
                 .filter(name -> !name.equals("node") && dice.oneIn(4))
                 .forEach(allowedOutages::add);
+    }
+
+    /// A domain's only controller is no service that a restart could keep up.
+    private void addDomains() {
+        hasGroupPerDomain = dice.oneIn(2);
+        for (String name : List.of("north", "south", "west").subList(0, dice.of(2, 2, 3))) {
+            List<Server> controllers = add("dc-" + name, dice.of(1, 2, 2, 3), true);
+            for (Server controller : controllers) {
+                controller.roles = List.of("domain-controller");
+                controller.domain = name + ".example";
+            }
+            if (controllers.size() > 1) {
+                services.add(
+                        new Redundancy(CONTROLLERS + "." + name + ".example", Kind.CONTROLLERS, controllers, null));
+            }
+        }
+        if (dice.oneIn(6)) {
+            allowedOutages.add(CONTROLLERS);
+        }
     }
 
     private void addCluster(String name, List<Server> nodes) {
@@ -213,7 +250,8 @@ final class VirtualEstate {
     }
 
     boolean mayStop(Redundancy service, Server machine) {
-        return service.kind() == Kind.GROUP
+        return (service.kind() == Kind.GROUP && !service.limits().hasMinimum())
+                || (service.kind() == Kind.CONTROLLERS && allowedOutages.contains(CONTROLLERS))
                 || allowedOutages.contains(service.name())
                 || downWith(machine).containsAll(hosts);
     }

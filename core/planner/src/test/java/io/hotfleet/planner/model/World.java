@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +43,8 @@ final class World {
     final RetirementOracle retirements = new RetirementOracle(this);
     final Malfunctions malfunctions = new Malfunctions(this);
     final CumulativeChoices choices = new CumulativeChoices(this);
+    final Farm farm = new Farm(this);
+    final LateOracle late = new LateOracle(this);
     final Site site = new Site(this);
     final Schedules schedules = new Schedules(this);
     final AddedWindows added = new AddedWindows(this);
@@ -169,6 +172,15 @@ final class World {
 
     /// The machine's cluster peers and related machines.
     List<Machine> partners(Machine machine) {
+        return partners(machine, _ -> true);
+    }
+
+    /// Those of them that never restart together with it. The [Farm] counts its members instead.
+    List<Machine> exclusivePartners(Machine machine) {
+        return partners(machine, group -> !group.name().equals(Farm.NAME));
+    }
+
+    private List<Machine> partners(Machine machine, Predicate<MachineGroup> counts) {
         return machines.stream()
                 .filter(other -> !other.equals(machine))
                 .filter(other -> other.unit().equals(machine.unit())
@@ -179,6 +191,7 @@ final class World {
                         || hostsWitness(machine, other)
                         || hostsWitness(other, machine)
                         || groups.stream()
+                                .filter(counts)
                                 .anyMatch(group -> group.machines().contains(machine.name)
                                         && group.machines().contains(other.name)))
                 .toList();
@@ -190,13 +203,18 @@ final class World {
         return one.claim.equals(other.claim) || (!nodes.isEmpty() && nodes.equals(claimedNodes(other)));
     }
 
-    /// The machines that must be up while this one restarts.
+    /// The machines whose absence can keep this one from restarting.
     Stream<Machine> needs(Machine machine) {
-        return Stream.of(
-                        partners(machine),
-                        ChosenRings.firsts(this, machine),
-                        roles.fellows(machine),
-                        claimedNodes(machine))
+        return needs(machine, partners(machine));
+    }
+
+    /// The same without those that only share the [Farm] with it, which may be able to spare them.
+    Stream<Machine> needsEach(Machine machine) {
+        return needs(machine, exclusivePartners(machine));
+    }
+
+    private Stream<Machine> needs(Machine machine, List<Machine> partners) {
+        return Stream.of(partners, ChosenRings.firsts(this, machine), roles.fellows(machine), claimedNodes(machine))
                 .flatMap(List::stream);
     }
 
@@ -229,12 +247,13 @@ final class World {
     }
 
     /// Two nodes without a witness survive a restart only with dynamic quorum and without a pool. Without dynamic
-    /// quorum, a single node needs its witness.
+    /// quorum, a single node needs its witness. A farm that has shrunk to its minimum needs each member.
     boolean isNeededForQuorum(Machine machine) {
-        if (machines.stream()
-                .anyMatch(node -> hostsWitness(machine, node)
-                        && !node.cluster.mode().dynamic()
-                        && unit(node).size() == 1)) {
+        if (farm.needs(machine)
+                || machines.stream()
+                        .anyMatch(node -> hostsWitness(machine, node)
+                                && !node.cluster.mode().dynamic()
+                                && unit(node).size() == 1)) {
             return true;
         }
         return unit(machine).size() == 2
