@@ -23,7 +23,7 @@ public final class RingTables {
             update unit set ring = $3, kept_ring = $5, due = case when ring = $3 then due else least(due, $4) end
             where fleet = $1 and unit = any($2) and (ring <> $3 or kept_ring is distinct from $5)""";
     private static final String DEALT =
-            "update fleet set topology = greatest(topology, $2), ringed = $2 where fleet = $1";
+            "update fleet set topology = greatest(topology, $2 + reports), ringed = $2 + reports where fleet = $1";
     private static final String BASIS = "update live_fleet set ring_basis = $2 where fleet = $1";
     private static final String ACTIVE = """
             select min(ring) from unit

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet;
 
+import io.hotfleet.planner.topology.RegisteredMachine;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
@@ -50,6 +51,9 @@ public class Fleets {
     private final KnownFleets remembered;
     private final FleetTurns locking = new FleetTurns(1);
     private final FleetTurns keeping = new FleetTurns(2);
+
+    /// Of the latest report in any fleet; null before the first.
+    private volatile ExpectedTopology expected;
 
     Fleets(
             ObjectMapper json,
@@ -125,8 +129,7 @@ public class Fleets {
     }
 
     private KnownFleet known(Transaction transaction, FleetRow row, KnownFleet before, Edition edition) {
-        boolean sameMachines = before != null && before.topology().revision() == row.topology();
-        Topology topology = sameMachines ? before.topology() : read(transaction, row, edition.plan());
+        Topology topology = topology(transaction, row, before == null ? Topology.NONE : before.topology(), edition.plan());
         Entitlements held = before == null ? Entitlements.NONE : before.entitlements();
         Entitlements entitlements = held.revision() == row.entitlements()
                 ? held
@@ -139,6 +142,28 @@ public class Fleets {
                 packages.digests(edition.plan().catalogue()));
         remember(row.number(), now, row.machines());
         return now;
+    }
+
+    /// Within a revision, it reads only the machines that have reported since.
+    private Topology topology(Transaction transaction, FleetRow row, Topology before, FleetPlan plan) {
+        if (before.revision() != row.topology() || before.reports() > row.reports()) {
+            return read(transaction, row, plan);
+        }
+        if (before.reports() == row.reports()) {
+            return before;
+        }
+        // Without the lock or a snapshot, a machine may have joined since the row was read.
+        List<RegisteredMachine> changed = new MemberTables(transaction, row, this).reportedSince(before.reports()).stream()
+                .filter(machine -> before.unitNumberOf(machine.number()) != 0)
+                .toList();
+        ExpectedTopology built = expected;
+        return built != null && built.follows(before, row, changed)
+                ? built.topology()
+                : before.withReports(row.reports(), changed);
+    }
+
+    void expect(ExpectedTopology topology) {
+        expected = topology;
     }
 
     /// What is read is no one's yet: where reading fails, its room is free again.
@@ -264,6 +289,7 @@ public class Fleets {
     }
 
     public void forget(int fleet) {
+        expected = null;
         remembered.forget(fleet);
     }
 }

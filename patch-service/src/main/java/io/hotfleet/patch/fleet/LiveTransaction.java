@@ -1,5 +1,11 @@
 package io.hotfleet.patch.fleet;
 
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.List;
+import io.hotfleet.planner.registry.MachineConversions;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.planner.store.SlotTables;
 import io.hotfleet.planner.policy.FleetPlan;
@@ -41,6 +47,27 @@ public record LiveTransaction(
 
     public KnownFleet known() {
         return fleets.known(sql, row, versioned);
+    }
+
+    /// Stores what the machines' facts say. Returns those for which [MachineConversions#mayReplaceGuess] holds.
+    ///
+    /// @param facts by the machine's name
+    public List<String> report(Map<String, Membership.Reported> facts) {
+        List<String> clusters = facts.values().stream()
+                .flatMap(one -> Stream.ofNullable(one.cluster()))
+                .distinct()
+                .toList();
+        Membership membership = new Membership(plan(), members().extent(), members().clusters(clusters));
+        List<String> guessed = new ArrayList<>();
+        members().machines(List.copyOf(facts.keySet())).forEach((name, machine) -> {
+            Membership.Reported reported = facts.get(name);
+            membership.report(machine, reported);
+            if (MachineConversions.mayReplaceGuess(machine, reported.product())) {
+                guessed.add(name);
+            }
+        });
+        membership.saveReports(this);
+        return guessed;
     }
 
     @Override

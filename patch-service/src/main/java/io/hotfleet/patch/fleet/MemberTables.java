@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet;
 
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
@@ -72,6 +73,12 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
                    product = $8, claimed_cluster = $9, claimed_product = $10, claim_dismissed = $11, hardware_id = $12, vms = $13,
                    domain = $14
             where fleet = $1 and machine = $2""";
+    private static final String REPORTED = """
+            update machine set reported_roles = $3, claimed_cluster = $4, claimed_product = $5, claim_dismissed = $6,
+              hardware_id = $7, vms = $8, domain = $9, reported = $10
+            where fleet = $1 and machine = $2""";
+    private static final String COUNT_REPORT =
+            "update fleet set reports = reports + 1, topology = topology + 1, ringed = ringed + 1 where fleet = $1";
     private static final String START =
             "update machine set baseline = $3, on_track = $4, unknown_since = $5 where fleet = $1 and machine = $2";
     private static final String NODE =
@@ -105,24 +112,9 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
         membership.save(this, new HoldTables(sql, fleet()));
     }
 
-    /// Returns the machines for which [MachineConversions#mayReplaceGuess] holds.
-    ///
-    /// @param facts by the machine's name
-    public List<String> report(Map<String, Membership.Reported> facts) {
-        List<String> guessed = new ArrayList<>();
-        change(
-                facts.values().stream()
-                        .flatMap(one -> Stream.ofNullable(one.cluster()))
-                        .distinct()
-                        .toList(),
-                membership -> machines(List.copyOf(facts.keySet())).forEach((name, machine) -> {
-                    Membership.Reported reported = Objects.requireNonNull(facts.get(name));
-                    membership.report(machine, reported);
-                    if (MachineConversions.mayReplaceGuess(machine, reported.product())) {
-                        guessed.add(name);
-                    }
-                }));
-        return guessed;
+    /// The machines whose reports have changed since [Topology#reports] had this value.
+    List<RegisteredMachine> reportedSince(int reports) {
+        return sql.list(MACHINES + " and reported > 0 and reported > $2", MemberTables::machine, fleet(), reports);
     }
 
     @Override
@@ -263,13 +255,25 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
     }
 
     @Override
-    public void noteHardware(RegisteredMachine machine) {
-        sql.write(
-                "update machine set hardware_id = $3, vms = $4 where fleet = $1 and machine = $2",
+    public void saveReports(List<RegisteredMachine> machines, Topology next) {
+        machines.forEach(one -> sql.write(
+                REPORTED,
                 fleet(),
-                machine.number(),
-                machine.hardware().id(),
-                HardwareColumns.vms(machine.hardware()));
+                one.number(),
+                one.reportedRoles(),
+                one.claim().cluster(),
+                one.claim().product(),
+                one.claim().dismissed(),
+                one.hardware().id(),
+                HardwareColumns.vms(one.hardware()),
+                one.domain(), next.reports()));
+        sql.write(COUNT_REPORT, fleet());
+        fleets.expect(new ExpectedTopology(fleet(), Set.copyOf(machines), next));
+    }
+
+    @Override
+    public boolean hasStoredRings() {
+        return row.ringed() == row.topology();
     }
 
     @Override

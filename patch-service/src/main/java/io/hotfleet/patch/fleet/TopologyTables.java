@@ -76,6 +76,8 @@ final class TopologyTables {
         }
         reading.predatesReportedRoles(definition.live() && predatesReportedRoles(transaction, fleet.number()));
         new GroupTables(transaction, fleet.number()).all().forEach(reading::group);
-        return reading.build(fleet.topology(), definition.policy(), definition.seed());
+        reading.reports(fleet.reports());
+        Topology topology = reading.build(fleet.topology(), definition.policy(), definition.seed());
+        return definition.live() ? topology : topology.withoutSource();
     }
 }

@@ -35,10 +35,11 @@ record MachinePlacements(LiveFleets fleets) {
 
     MachinePlacement of(FleetId fleet, String name) {
         return fleets.read(
-                fleet, in -> view(registered(in, name), in.model().topology(), new ReportedGuests(in).current()));
+                fleet, in -> view(registered(in, name), in.model().topology()));
     }
 
-    private static MachinePlacement view(RegisteredMachine machine, Topology topology, Placements placements) {
+    private static MachinePlacement view(RegisteredMachine machine, Topology topology) {
+        Placements placements = topology.dependencies().serviceMap().placements();
         Map<String, PlacedMachine> hosts = new TreeMap<>();
         Map<String, PlacedMachine> guests = new TreeMap<>(NaturalOrder::compare);
         placements

@@ -114,8 +114,8 @@ record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights, Pr
                                 .map(rollout -> Arrays.asList(
                                         rollout.state().name(), rollout.rings().expedites()))
                                 .toList(),
-                        // Only a small fleet is planned again after each command and result.
-                        tiled ? List.of(in.row().cursor(), sums) : List.of()));
+                        // Only a small fleet is planned again after each command, result and list of guests.
+                        tiled ? List.of(in.row().cursor(), in.row().reports(), sums) : List.of()));
     }
 
     private static List<Rollout> listed(List<Rollout> all, FleetPlan plan, long minute) {

@@ -60,7 +60,7 @@ public record PlanCalendar(
                 known.topology(),
                 chosen,
                 YearMonth.from(Minutes.instant(in.minute()).atZone(ZoneOffset.UTC)),
-                catalogue + known.edits() + in.row().topology() + Minutes.of(in.real()));
+                catalogue + known.edits() + in.row().topology() + in.row().reports() + Minutes.of(in.real()));
     }
 
     public List<Appointment> appointments(FleetId fleet, LivePlans plans) {

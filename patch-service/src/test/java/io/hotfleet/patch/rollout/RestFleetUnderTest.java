@@ -135,7 +135,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
 
     @Override
     public void reportFacts(int machine, Membership.Reported facts) {
-        fleets.run(new FleetId(driver.id()), in -> in.members().report(Map.of(name(machine), facts)));
+        fleets.run(new FleetId(driver.id()), in -> in.report(Map.of(name(machine), facts)));
     }
 
     @Override

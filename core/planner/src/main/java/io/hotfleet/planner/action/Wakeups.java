@@ -1,5 +1,6 @@
 package io.hotfleet.planner.action;
 
+import io.hotfleet.planner.topology.TopologyChange;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.LiveContext;
@@ -8,7 +9,7 @@ import io.hotfleet.planner.topology.Topology;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// Decides which units an operator's change wakes. A unit sleeps until its next known event, so it would miss a change
+/// Decides which units a change wakes. A unit sleeps until its next known event, so it would miss a change
 /// that does not wake it. New machines are due from their registration. Blocks and releases can change for all fleets
 /// at once, so each round compares them with those of the round before.
 @NullMarked
@@ -41,6 +42,14 @@ public record Wakeups(RestraintStore store, long minute) {
     /// The policy or the settings of members have changed, or a restore has begun or ended.
     public void fleetChanged() {
         store.wakeAll(minute);
+    }
+
+    /// Machines have reported other roles, claims, hardware ids or guests.
+    public void reported(TopologyChange change) {
+        int[] units = change.units().stream().toArray();
+        if (units.length > 0) {
+            store.wakeUnits(units, minute);
+        }
     }
 
     /// @param before still has the machine

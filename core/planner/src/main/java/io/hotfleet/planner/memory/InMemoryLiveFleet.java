@@ -175,12 +175,10 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     }
 
     public void reportFacts(int machine, Membership.Reported facts) {
-        change(
-                facts.cluster() == null ? List.of() : List.of(facts.cluster()),
-                membership -> membership.report(
-                        Objects.requireNonNull(
-                                members.roster().machines.get(member(machine).name())),
-                        facts));
+        Membership membership = new Membership(
+                plan, members.extent(), members.clusters(facts.cluster() == null ? List.of() : List.of(facts.cluster())));
+        membership.report(Objects.requireNonNull(state.registry().roster.machines.get(member(machine).name())), facts);
+        membership.saveReports(this);
     }
 
     /// Returns the machines' numbers, which count from 1. A node that its cluster does not list joins it.

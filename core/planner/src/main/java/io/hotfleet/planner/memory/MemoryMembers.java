@@ -1,5 +1,6 @@
 package io.hotfleet.planner.memory;
 
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
@@ -106,8 +107,13 @@ final class MemoryMembers implements MemberStore {
     }
 
     @Override
-    public void noteHardware(RegisteredMachine machine) {
-        roster.machines.put(machine.name(), machine);
+    public void saveReports(List<RegisteredMachine> machines, Topology next) {
+        state.registry().saveReports(machines, next);
+    }
+
+    @Override
+    public boolean hasStoredRings() {
+        return state.registry().hasStoredRings();
     }
 
     @Override

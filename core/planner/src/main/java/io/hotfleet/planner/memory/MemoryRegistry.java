@@ -1,5 +1,7 @@
 package io.hotfleet.planner.memory;
 
+import java.util.List;
+import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetDefinition;
@@ -71,6 +73,18 @@ final class MemoryRegistry {
         lastUnit += edit.newUnits;
         lastMachine += edit.newMachines.size();
         revision++;
+    }
+
+    void saveReports(List<RegisteredMachine> machines, Topology next) {
+        for (RegisteredMachine machine : machines) {
+            roster.machines.put(machine.name(), machine);
+            built.put(machine.unit(), null);
+        }
+        topology = next;
+    }
+
+    boolean hasStoredRings() {
+        return ringsRevision == revision;
     }
 
     void remove(Member member, Unit unit) {

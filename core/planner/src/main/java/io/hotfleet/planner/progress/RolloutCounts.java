@@ -88,7 +88,7 @@ public final class RolloutCounts {
         }
     }
 
-    /// Keeps the counts valid for the topology's next revision, in which these units have another ring or batch.
+    /// Keeps the counts valid for the next topology, in which these units have another ring, batch or reported facts.
     public void moved(Topology before, Topology next, BitSet units) {
         if (basis != null && basis.topology == before.revision()) {
             basis = new Basis(

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.registry;
 
+import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
@@ -228,6 +229,11 @@ public final class Membership {
         if (reconfigured && definition.live()) {
             new Wakeups(restraints, extent.clock() - 1).fleetChanged();
         }
+    }
+
+    /// Replaces [#save] if [#report] has made all changes, and wakes only the units that they concern.
+    public void saveReports(FleetTransaction in) {
+        new ReportedChanges(in, this).save(() -> ReportedChanges.of(in.model().topology(), edit.changedMachines));
     }
 
     void write(MemberStore store) {

@@ -36,7 +36,7 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
         LiveContext context = in.context();
         Topology topology = context.topology();
         List<Service> services = topology.dependencies().serviceMap().services();
-        Placements placements = new ReportedGuests(in).current();
+        Placements placements = topology.dependencies().serviceMap().placements();
         Set<Integer> units = new HashSet<>();
         services.forEach(service -> service.participants().forEach(place -> units.add(place.unit())));
         placements.guests().forEach(guest -> units.add(guest.host().unit()));

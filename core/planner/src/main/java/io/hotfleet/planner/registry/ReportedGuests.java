@@ -1,5 +1,8 @@
 package io.hotfleet.planner.registry;
 
+import io.hotfleet.planner.topology.TopologyChange;
+import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.domain.fleet.Policy;
@@ -32,11 +35,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the virtual machines that a host reports, and an operator's decisions about them.
-public record ReportedGuests(FleetTransaction in) {
+public final class ReportedGuests {
 
     /// How long a dismissed or stopped virtual machine is remembered after its host has ceased to list it. A host that
     /// has just started may list none.
     private static final Duration OMISSION_MAX = Duration.ofHours(1);
+
+    private final FleetTransaction in;
+    private final FleetModel model;
+
+    /// An instance serves one change.
+    public ReportedGuests(FleetTransaction in) {
+        this.in = in;
+        this.model = in.model();
+    }
 
     /// Whether [#report] would change nothing. Stores nothing.
     public boolean isRepeated(RegisteredMachine host, List<ReportedVm> listed) {
@@ -47,27 +59,24 @@ public record ReportedGuests(FleetTransaction in) {
                 && new StoppedCopies(in, placements()).on(host.number()).isEmpty();
     }
 
-    /// Replaces the host's list. Moves within its cluster decide nothing, so they wake no unit.
+    /// Replaces the host's list.
     public void report(RegisteredMachine host, List<ReportedVm> listed) {
-        List<ReportedVm> before = host.hardware().vms();
-        boolean isContradicted = isContradicted(host);
-        List<ReportedVm> now = withCopiesNoted(host, merged(host, listed, isContradicted));
-        if (Set.copyOf(now).equals(Set.copyOf(before))) {
-            return;
+        Set<ReportedVm> before = Set.copyOf(host.hardware().vms());
+        List<ReportedVm> merged = merged(host, listed, isContradicted(host));
+        boolean hasNewStop = merged.stream().anyMatch(vm -> vm.listed() && !vm.running() && !before.contains(vm));
+        TopologyChange matched = hasNewStop ? change(with(host, merged)) : null;
+        Set<ReportedVm> copies =
+                new StoppedCopies(in, matched == null ? placements() : placements(matched.after())).on(host.number());
+        List<ReportedVm> now = merged.stream().map(vm -> copies.contains(vm) ? vm.asCopy() : vm).toList();
+        if (!Set.copyOf(now).equals(before)) {
+            RegisteredMachine changed = with(host, now);
+            new ReportedChanges(in, membership(List.of(changed)))
+                    .save(() -> matched != null && copies.isEmpty() ? matched : change(changed));
         }
-        boolean drains = hasReportingCluster()
-                && placements().drains(host.number())
-                && in.model()
-                        .topology()
-                        .dependencies()
-                        .hosts()
-                        .hostsOf(host.number())
-                        .isEmpty();
-        if (drains && !isContradicted && stayingOrStopped(now).equals(stayingOrStopped(before))) {
-            in.members().noteHardware(with(host, now));
-        } else {
-            save(List.of(with(host, now)));
-        }
+    }
+
+    private TopologyChange change(RegisteredMachine host) {
+        return ReportedChanges.of(model.topology(), List.of(host));
     }
 
     /// @param confirms whether the running ones count as newly listed
@@ -100,17 +109,6 @@ public record ReportedGuests(FleetTransaction in) {
         return now;
     }
 
-    private List<ReportedVm> withCopiesNoted(RegisteredMachine host, List<ReportedVm> vms) {
-        if (in.live().heartbeatSeconds() == null) {
-            return vms;
-        }
-        Set<ReportedVm> before = Set.copyOf(host.hardware().vms());
-        boolean needsMatching = vms.stream().anyMatch(vm -> vm.listed() && !vm.running() && !before.contains(vm));
-        Placements placements = needsMatching ? placementsWith(List.of(with(host, vms))) : placements();
-        Set<ReportedVm> copies = new StoppedCopies(in, placements).on(host.number());
-        return vms.stream().map(vm -> copies.contains(vm) ? vm.asCopy() : vm).toList();
-    }
-
     /// Whether a guest that this host or its cluster has listed as running has since been listed as stopped elsewhere.
     private boolean isContradicted(RegisteredMachine host) {
         Placements known = placements();
@@ -138,7 +136,7 @@ public record ReportedGuests(FleetTransaction in) {
                                 .formatted(other, hostName(guest), name(guest)));
             }
         }
-        FleetDefinition before = in.model().plan().definition();
+        FleetDefinition before = model.plan().definition();
         if (!reported.isEmpty()) {
             PolicyChange.apply(in, before, before.policy().with(PolicySetting.PLACEMENTS, declaredWith(reported)));
         }
@@ -146,7 +144,7 @@ public record ReportedGuests(FleetTransaction in) {
 
     /// The declared placements as they would be if all reported ones were recorded.
     public List<Placement> asIfRecorded() {
-        return declaredWith(current().guests().stream()
+        return declaredWith(placements().guests().stream()
                 .filter(guest -> guest.report() != null)
                 .toList());
     }
@@ -165,17 +163,17 @@ public record ReportedGuests(FleetTransaction in) {
                     .toList();
             stated.add(Placement.on(host, guests.stream().map(this::name).toList(), pinned));
         });
-        return PlacementLists.merged(in.model().plan().definition().policy().allPlacements(), stated);
+        return PlacementLists.merged(model.plan().definition().policy().allPlacements(), stated);
     }
 
     /// A guest that migrates is placed on its host's cluster.
     private String hostName(Placements.Guest guest) {
-        Unit unit = in.model().topology().unit(guest.host().unit());
+        Unit unit = model.topology().unit(guest.host().unit());
         return guest.stays() ? unit.member(guest.host().machine()).name() : unit.name();
     }
 
     private String name(Placements.Guest guest) {
-        return in.model().topology().machine(guest.place().machine()).name();
+        return model.topology().machine(guest.place().machine()).name();
     }
 
     /// The machines no longer count as guests of the hosts that report them now, for as long as those list them.
@@ -185,7 +183,7 @@ public record ReportedGuests(FleetTransaction in) {
         Roster roster = in.members().roster();
         Map<String, RegisteredMachine> changed = new TreeMap<>();
         for (Placements.Guest guest : reported(guests, reporter)) {
-            String name = in.model().topology().machine(guest.host().machine()).name();
+            String name = model.topology().machine(guest.host().machine()).name();
             RegisteredMachine host = Objects.requireNonNull(changed.getOrDefault(name, roster.machines.get(name)));
             changed.put(
                     name,
@@ -195,37 +193,11 @@ public record ReportedGuests(FleetTransaction in) {
                                     .map(vm -> vm.equals(guest.report()) ? vm.asDismissed() : vm)
                                     .toList()));
         }
-        save(changed.values());
-    }
-
-    /// The placements with the moves that have woken nobody. This reads the whole fleet if any host is clustered.
-    public Placements current() {
-        return hasReportingCluster() ? placementsWith(List.of()) : placements();
-    }
-
-    /// Reads the whole fleet.
-    private Placements placementsWith(List<RegisteredMachine> changed) {
-        Roster roster = in.members().roster();
-        changed.forEach(machine -> roster.machines.put(machine.name(), machine));
-        TopologyBuilder builder = new TopologyBuilder(0, 0);
-        roster.describeTo(builder);
-        Policy placed = Policy.DEFAULT.with(
-                PolicySetting.PLACEMENTS,
-                in.model().plan().definition().policy().placements());
-        return builder.build(0, placed, 0).dependencies().serviceMap().placements();
-    }
-
-    private boolean hasReportingCluster() {
-        Placements known = placements();
-        return known.guests().stream()
-                .anyMatch(guest ->
-                        guest.report() != null && known.drains(guest.host().machine()));
+        membership(changed.values()).save(in.members(), in.holds());
     }
 
     private List<Placements.Guest> reported(Collection<Member> guests, @Nullable Member host) {
-        Placements current = current();
-        return guests.stream()
-                .flatMap(guest -> current.hostsOf(guest.number()).stream())
+        return guests.stream().flatMap(guest -> placements().hostsOf(guest.number()).stream())
                 .filter(guest -> guest.report() != null)
                 .filter(guest -> host == null || guest.host().machine() == host.number())
                 .toList();
@@ -239,7 +211,7 @@ public record ReportedGuests(FleetTransaction in) {
             return List.of();
         }
         Command open = in.members()
-                .unit(in.model().topology().unit(host.unit()))
+                .unit(model.topology().unit(host.unit()))
                 .state()
                 .open();
         boolean isAboutToAsk = open != null
@@ -272,25 +244,24 @@ public record ReportedGuests(FleetTransaction in) {
     private boolean takesDown(HostOutage outage, RegisteredMachine host) {
         return outage.host() == HostOutage.ANY_HOST
                 || outage.host() == host.number()
-                || in.model().topology().dependencies().hosts().carries(outage.host(), host.number());
-    }
-
-    /// A stopped guest can hold the hosts of its partners, also if it migrates.
-    private static Set<ReportedVm> stayingOrStopped(List<ReportedVm> vms) {
-        return vms.stream().filter(vm -> !vm.clustered() || !vm.running()).collect(Collectors.toSet());
+                || model.topology().dependencies().hosts().carries(outage.host(), host.number());
     }
 
     private static RegisteredMachine with(RegisteredMachine host, List<ReportedVm> vms) {
         return host.with(host.hardware().listing(vms));
     }
 
-    private void save(Collection<RegisteredMachine> hosts) {
-        Membership membership = new Membership(in.model().plan(), in.members().extent(), List.of());
+    private Membership membership(Collection<RegisteredMachine> hosts) {
+        Membership membership = new Membership(model.plan(), in.members().extent(), List.of());
         hosts.forEach(membership::change);
-        membership.save(in.members(), in.holds());
+        return membership;
     }
 
     private Placements placements() {
-        return in.model().topology().dependencies().serviceMap().placements();
+        return placements(model.topology());
+    }
+
+    private static Placements placements(Topology topology) {
+        return topology.dependencies().serviceMap().placements();
     }
 }

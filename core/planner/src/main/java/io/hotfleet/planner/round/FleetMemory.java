@@ -1,5 +1,6 @@
 package io.hotfleet.planner.round;
 
+import io.hotfleet.planner.topology.TopologyChange;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.progress.RolloutCounts;
@@ -48,6 +49,10 @@ public final class FleetMemory {
     private @Nullable Instant sweepAt;
     private int swept;
     private @Nullable FleetModel model;
+    
+    /// The topology that the counts and the pilots have followed.
+    private Topology followed = Topology.NONE;
+
     private @Nullable RolloutGates gates;
     private List<Rollout> gated = List.of();
     private final Map<RolloutId, RolloutProgress> kept = new HashMap<>();
@@ -81,6 +86,7 @@ public final class FleetMemory {
         if (next == null) {
             return false;
         }
+        followed = next;
         if (before.products().stream().allMatch(product -> in.provingRing(product) == in.provingRing(product, next))) {
             BitSet moved = new BitSet();
             for (int unit = 1; unit <= next.lastUnit(); unit++) {
@@ -100,6 +106,21 @@ public final class FleetMemory {
             }
         }
         return true;
+    }
+
+    /// Has the units counted again that reports have concerned since the last round. Those have woken them already, but
+    /// the rollouts move on before a round reads its due units.
+    void followReports(LiveContext in) {
+        Topology before = followed;
+        followed = in.topology();
+        boolean isSameFleet = inputs != null && inputs.fleet() == in.live().number();
+        if (isSameFleet && before.revision() == followed.revision() && before.reports() != followed.reports()) {
+            TopologyChange change = new TopologyChange(before, followed);
+            counts.moved(before, followed, change.units());
+            if (change.concernsPilots()) {
+                pilots.checkAgain();
+            }
+        }
     }
 
     Outages outages() {

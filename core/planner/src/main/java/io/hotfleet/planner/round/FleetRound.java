@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 /// - Harm is applied before work is issued: step 5 sees the rollouts as step 4 has left them.
 /// - No ring opens while reports or heartbeats are waiting to be learned, or during one of the [Outages].
 /// - A round reads the units that have changed or are due. It reads all units only for a new rollout, after a change
-///   of the topology, policy or catalogue, and after an operator has steered a rollout.
+///   of the members, policy or catalogue, and after an operator has steered a rollout.
 /// - A round is one transaction. [FleetMemory] is only a cache, so a new leader continues from the stored state.
 /// - A round that reports more work has made progress. Units that do not fit into one round therefore get their turn,
 ///   and a fleet to which nothing happens comes to rest.
@@ -90,6 +90,7 @@ public record FleetRound(LiveContext in, FleetMemory memory, int unitsMax) {
         long late = Math.max(1, in.live().clock().minutesIn(Duration.ofNanos(tick.toNanos() * ROUNDS_LATE_MAX)));
         Supplier<List<Rollout>> stored = in.state().rollouts().all();
         in.state().restraints().expire(in.real(), in.live().heartbeatSeconds() != null, in.minute());
+        memory.followReports(in);
         memory.wakeIfCatalogueChanged(in);
         if (memory.promotePilots(in, stored)) {
             return new Turn(List.of(), new RoundResult(List.of(), List.of(), List.of(), true), memory, false);

@@ -83,6 +83,12 @@ final class UpdatePilots {
         unread.set(unit);
     }
 
+    /// A machine has reported a role, or a host has become held or free.
+    void checkAgain() {
+        outdated = true;
+        checkedRevision = -1;
+    }
+
     /// Whether a role or an update lacks a pilot only because no unit may move. A stand-in could not install during a
     /// freeze or hold either, and a pilot is chosen when that ends.
     boolean areMissing() {

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.state;
 
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -46,8 +47,13 @@ public interface MemberStore {
 
     void save(Roster.Edit edit);
 
-    /// Stores only the machine's hardware, and leaves the revision as it is.
-    void noteHardware(RegisteredMachine machine);
+    /// Stores only what the machines have reported. It raises [Topology#reports] by one, and leaves the revision as it is.
+    ///
+    /// @param next the topology afterwards
+    void saveReports(List<RegisteredMachine> machines, Topology next);
+
+    /// Whether a round has stored the rings of the present revision.
+    boolean hasStoredRings();
 
     /// Replaces the installed update with which a machine was registered.
     record Correction(RegisteredMachine machine, Node locked, Registration.Start start) {}

@@ -25,9 +25,18 @@ final class ClaimResolver {
     private final Map<String, SortedMap<String, Integer>> reporters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     void claim(int machine, MachineClaim claim) {
-        if (!claim.equals(MachineClaim.NONE)) {
+        if (claim.equals(MachineClaim.NONE)) {
+            claims.remove(machine);
+        } else {
             claims.put(machine, claim);
         }
+    }
+
+    /// A copy that can take further claims.
+    ClaimResolver withoutClusters() {
+        ClaimResolver copy = new ClaimResolver();
+        copy.claims.putAll(claims);
+        return copy;
     }
 
     /// After all claims.

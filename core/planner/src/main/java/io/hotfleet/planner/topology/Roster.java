@@ -89,10 +89,7 @@ public final class Roster {
         builder.predatesReportedRoles(predatesReportedRoles);
         for (RegisteredMachine machine : machines.values()) {
             builder.machine(machine.number(), machine.name(), machine.unit(), machine.product(), machine.roles());
-            builder.reportedRoles(machine.number(), machine.reportedRoles());
-            builder.domain(machine.number(), machine.domain());
-            builder.claim(machine.number(), machine.claim());
-            builder.hardware(machine.number(), machine.hardware());
+            builder.reported(machine);
             builder.window(machine.unit(), machine.window());
             builder.source(machine.number(), machine.source());
             if (machine.unknownSince() < Minutes.NEVER) {

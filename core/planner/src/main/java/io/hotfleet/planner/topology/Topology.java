@@ -32,7 +32,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A fleet's units and machines, as of one revision. Immutable.
+/// A fleet's units and machines, as of one revision and a number of reports. Immutable.
+///
+/// The members, the policy and the rings stay the same within a revision. What machines report about themselves and
+/// their guests can change within it ([#withReports]), and [TopologyChange] finds the units that this concerns.
 ///
 /// Held in arrays by number, some 60 bytes a machine; units and members are made for who asks, and are equal, not the
 /// same, each time.
@@ -41,6 +44,11 @@ public final class Topology {
     public static final Topology NONE = new TopologyBuilder(0, 0).build(-1, Policy.DEFAULT, 0);
 
     private final int revision;
+    private final int reports;
+
+    /// Null after [#withoutSource].
+    private final TopologyBuilder.Source source;
+
     private final Machines machines;
     private final Units units;
     private final List<String> products;
@@ -81,6 +89,19 @@ public final class Topology {
 
         Kind kind(int number) {
             return kinds.get(kindOf[number]);
+        }
+
+        /// Whether the rings would be assigned as for other reports of the same machines.
+        boolean hasRingInputsOf(Machines other) {
+            return hasDomainsOf(other) && IntStream.rangeClosed(1, names.last())
+                    .filter(this::has)
+                    .allMatch(number -> Objects.equals(kind(number), other.kind(number))
+                            && hosts.isHeld(number) == other.hosts.isHeld(number));
+        }
+
+        boolean hasDomainsOf(Machines other) {
+            return controllers.all().equals(other.controllers.all())
+                    && controllers.unknown().equals(other.controllers.unknown());
         }
 
         /// A ring that names a role shows where the user wants those machines, so no pilot is taken for it.
@@ -177,9 +198,7 @@ public final class Topology {
 
     record Place(String product, int ring) {}
 
-    Topology(
-            int revision,
-            Machines machines,
+    Topology(int revision, int reports, TopologyBuilder.Source source, Machines machines,
             Units units,
             Dependencies dependencies,
             List<MaintenanceWindow> ringWindows,
@@ -188,6 +207,8 @@ public final class Topology {
         this.ringWindows = ringWindows;
         this.dependencies = dependencies;
         this.revision = revision;
+        this.reports = reports;
+        this.source = source;
         this.machines = machines;
         this.units = units;
         this.sizes = new HashMap<>();
@@ -201,6 +222,30 @@ public final class Topology {
 
     public int revision() {
         return revision;
+    }
+
+    /// Tells the topologies of one revision apart: it grows with each report that is stored without raising that.
+    public int reports() {
+        return reports;
+    }
+
+    /// The same revision with what some of its machines have reported since. It reads no store. The result is valid
+    /// only unless [TopologyChange#needsRevision].
+    public Topology withReports(int count, Collection<RegisteredMachine> changed) {
+        return source.withReports(this, count, changed);
+    }
+
+    /// The same without the memory that [#withReports] needs, for a fleet whose machines report nothing of that kind.
+    public Topology withoutSource() {
+        return new Topology(revision, reports, null, machines, units, dependencies, ringWindows, extraWindows);
+    }
+
+    Machines machineTable() {
+        return machines;
+    }
+
+    Units unitTable() {
+        return units;
     }
 
     /// No unit has a higher number.
@@ -380,7 +425,7 @@ public final class Topology {
         return IntStream.range(0, numbers.length).allMatch(i -> next.ring(i) == ring(numbers[i]))
                 ? Optional.empty()
                 : Optional.of(new Topology(
-                        revision + 1, machines, units.assigned(next), dependencies, ringWindows, extraWindows));
+                        revision + 1, reports, source, machines, units.assigned(next), dependencies, ringWindows, extraWindows));
     }
 
     /// The product of a machine that the fleet has.

@@ -1,5 +1,8 @@
 package io.hotfleet.planner.topology;
 
+import java.util.function.IntUnaryOperator;
+import java.util.function.Function;
+import java.util.Collection;
 import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.ExtraWindows;
@@ -28,13 +31,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// Takes a fleet's machines, then its clusters, each in order of number.
+/// Takes a fleet's machines, then its clusters, each in order of number. The topology keeps its builder, so add nothing
+/// after [#build].
 public final class TopologyBuilder {
     private static final Comparator<Member> IN_UPDATE_ORDER =
             Comparator.comparingInt(Member::clusteredRoles).thenComparing(Member::name);
 
-    private final Names names = new Names();
-    private final Names clusterNames = new Names();
+    private final Names names;
+    private final Names clusterNames;
     private int[] unitOf;
     private int[] kindOf;
     private int[] windowOf;
@@ -44,21 +48,45 @@ public final class TopologyBuilder {
     private final Map<String, Integer> placeOfWindow = new HashMap<>();
     private final Map<String, Set<String>> roleSets = new HashMap<>();
     private final Map<String, String> domains = new HashMap<>();
-    private final Map<Integer, Integer> keptRings = new HashMap<>();
+    private Map<Integer, Integer> keptRings = new HashMap<>();
     private final List<DependencyResolver.ListedCluster> clusters = new ArrayList<>();
     private final List<MachineGroup> groups = new ArrayList<>();
     private final Map<Quorum, Quorum> quorums = new HashMap<>();
-    private final ClaimResolver claims = new ClaimResolver();
-    private final VmMatcher vms = new VmMatcher();
+    private final ClaimResolver claims;
+    private final VmMatcher vms;
+    private List<Order> orders = List.of();
+    private int reports;
     private boolean predatesReportedRoles;
+
+    private record Order(List<Dependencies.Place> first, List<Dependencies.Place> then) {}
 
     /// @param machinesMax the greatest number of a machine, and `unitsMax` of a unit, if known; the tables grow beyond
     public TopologyBuilder(int machinesMax, int unitsMax) {
 
+        names = new Names();
+        clusterNames = new Names();
+        claims = new ClaimResolver();
+        vms = new VmMatcher();
         unitOf = new int[machinesMax + 1];
         kindOf = new int[machinesMax + 1];
         windowOf = new int[unitsMax + 1];
         windows.add(null);
+    }
+
+    /// A copy in which only what machines report may be changed. Its claims have yet to learn of the clusters.
+    private TopologyBuilder(TopologyBuilder built) {
+        names = built.names;
+        clusterNames = built.clusterNames;
+        claims = built.claims.withoutClusters();
+        vms = built.vms.copy();
+        unitOf = built.unitOf;
+        kindOf = built.kindOf.clone();
+        built.kinds.forEach(this::place);
+        clusters.addAll(built.clusters);
+        groups.addAll(built.groups);
+        domains.putAll(built.domains);
+        orders = built.orders;
+        predatesReportedRoles = built.predatesReportedRoles;
     }
 
     /// @param product of the machine; its clustered roles come with its cluster
@@ -77,8 +105,8 @@ public final class TopologyBuilder {
     ///
     /// @param roles joined by commas
     public void reportedRoles(int number, String roles) {
-        if (!roles.isEmpty()) {
-            Kind kind = kinds.get(kindOf[number]);
+        Kind kind = kinds.get(kindOf[number]);
+        if (!roles.isEmpty() || kind.roles().size() > kind.declaredRoles().size()) {
             Set<String> all = new HashSet<>(kind.declaredRoles());
             all.addAll(roleSet(roles));
             kindOf[number] = place(new Kind(
@@ -108,6 +136,19 @@ public final class TopologyBuilder {
 
     public void hardware(int number, ReportedHardware hardware) {
         vms.add(number, hardware);
+    }
+
+    /// Everything that a machine reports, and that [Topology#withReports] can therefore change.
+    void reported(RegisteredMachine machine) {
+        reportedRoles(machine.number(), machine.reportedRoles());
+        domain(machine.number(), machine.domain());
+        claim(machine.number(), machine.claim());
+        hardware(machine.number(), machine.hardware());
+    }
+
+    /// See [Topology#reports].
+    public void reports(int count) {
+        reports = count;
     }
 
     public void predatesReportedRoles(boolean predates) {
@@ -208,6 +249,33 @@ public final class TopologyBuilder {
     }
 
     public Topology build(int revision, Policy policy, long seed) {
+        Map<Integer, Integer> kept = keptRings;
+        keptRings = Map.of();
+        return build(
+                revision,
+                new Source(this, policy, seed),
+                machines -> divided(machines, undivided(machines), policy, seed, unit -> kept.getOrDefault(unit, RingUnit.NEW)));
+    }
+
+    /// What a topology was built from.
+    record Source(TopologyBuilder builder, Policy policy, long seed) {
+        /// See [Topology#withReports].
+        Topology withReports(Topology before, int reports, Collection<RegisteredMachine> changed) {
+            TopologyBuilder next = new TopologyBuilder(builder);
+            next.reports(reports);
+            changed.forEach(next::reported);
+            next.clusters.forEach(cluster -> next.claims.cluster(cluster.name(), cluster.nodes().toArray(String[]::new), next.names));
+            return next.build(
+                    before.revision(),
+                    new Source(next, policy, seed),
+                    machines -> machines.hasRingInputsOf(before.machineTable())
+                            ? before.unitTable()
+                            : next.divided(machines, before.unitTable(), policy, seed, before::keptRing));
+        }
+    }
+
+    private Topology build(int revision, Source source, Function<Machines, Units> division) {
+        Policy policy = source.policy();
 
         MachineIndex index = new MachineIndex(names, unitOf);
         DependencyResolver dependencies = new DependencyResolver(index, clusters, claims.claimants(index), policy);
@@ -225,9 +293,25 @@ public final class TopologyBuilder {
                 predatesReportedRoles,
                 claims.open(machine -> kinds.get(kindOf[machine]).product()),
                 hosts,
-                controllers.domains());
+ controllers.domains());
+        Units units = division.apply(machines);
+        orders.forEach(order -> dependencies.order(order.first(), order.then()));
+        return new Topology(
+                revision,
+                reports,
+                source,
+                machines,
+                units,
+                dependencies.resolve(services, hosts, controllers),
+                policy.windowsOfRings(),
+                IntStream.range(0, policy.rings().size())
+                        .mapToObj(ring -> ExtraWindows.ofRing(policy, ring))
+                        .toList());
+    }
+
+    private Units undivided(Machines machines) {
         int[] starts = starts();
-        Units units = new Units(
+        return new Units(
                 clusterNames,
                 starts,
                 members(machines, starts),
@@ -238,28 +322,19 @@ public final class TopologyBuilder {
                 new int[0],
                 new BitSet(),
                 false);
-        if (policy.rings().size() > 1
-                || policy.hasBatchesOrOrder()
-                || !policy.allExtraWindows().isEmpty()) {
-            RingUnits all = new RingUnits(
-                    machines,
-                    units,
-                    policy,
-                    unit -> keptRings.getOrDefault(unit, RingUnit.NEW),
-                    machine -> RingUnit.Takes.UNKNOWN);
-            RingAssignment assignment = RingAssignment.of(all, policy, seed, RingAssignment.Moves.NONE);
-            assignment.order().forEach(step -> dependencies.order(all.places(step.first()), all.places(step.then())));
-            units = units.assigned(assignment);
+    }
+
+    /// Assigns the rings and batches, and notes the order.
+    private Units divided(Machines machines, Units units, Policy policy, long seed, IntUnaryOperator kept) {
+        if (policy.rings().size() <= 1 && !policy.hasBatchesOrOrder() && policy.allExtraWindows().isEmpty()) {
+            return units;
         }
-        return new Topology(
-                revision,
-                machines,
-                units,
-                dependencies.resolve(services, hosts, controllers),
-                policy.windowsOfRings(),
-                IntStream.range(0, policy.rings().size())
-                        .mapToObj(ring -> ExtraWindows.ofRing(policy, ring))
-                        .toList());
+        RingUnits all = new RingUnits(machines, units, policy, kept, machine -> RingUnit.Takes.UNKNOWN);
+        RingAssignment assignment = RingAssignment.of(all, policy, seed, RingAssignment.Moves.NONE);
+        orders = assignment.order().stream()
+                .map(step -> new Order(all.places(step.first()), all.places(step.then())))
+                .toList();
+        return units.assigned(assignment);
     }
 
     private List<Dependencies.Place> withRole(String role, MachineIndex index) {

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.topology;
 
+import java.util.Arrays;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.windows.HardwareId;
@@ -28,22 +29,50 @@ final class VmMatcher {
     /// Tools disagree about the order of the bytes in the first three fields of an id.
     private static final Pattern SWAPPED_BYTES = Pattern.compile("(..)(..)(..)(..)-(..)(..)-(..)(..)(-.*)");
 
-    private final Map<Integer, String> idOfMachine = new HashMap<>();
-    private final Map<Integer, List<ReportedVm>> vmsOfHost = new TreeMap<>();
+    /// By machine, the [#key] of its id; shorter if the last ones have none.
+    private @Nullable String[] idOfMachine = {};
+
+    private final Map<Integer, List<Identified>> identified = new TreeMap<>();
+    private final Map<Integer, List<ReportedVm>> vmsOfHost = new HashMap<>();
     private final Set<Integer> hosts = new HashSet<>();
 
     record Match(Place guest, Place host, ReportedVm vm) {}
 
+    /// @param id its [#key], which takes longer to work out than the match; null if the id identifies nothing
+    private record Identified(ReportedVm vm, @Nullable String id) {}
+
+    /// Replaces what the machine has reported before.
     void add(int machine, ReportedHardware hardware) {
-        if (hardware.id() != null) {
-            idOfMachine.put(machine, hardware.id());
+        String id = hardware.id();
+        if (id != null && machine >= idOfMachine.length) {
+            idOfMachine = Arrays.copyOf(idOfMachine, machine + machine / 4 + 1);
+        }
+        if (machine < idOfMachine.length) {
+            idOfMachine[machine] = id == null ? null : key(id);
         }
         if (hardware.isHost()) {
             hosts.add(machine);
+        } else {
+            hosts.remove(machine);
         }
-        if (!hardware.vms().isEmpty()) {
+        if (hardware.vms().isEmpty()) {
+            vmsOfHost.remove(machine);
+            identified.remove(machine);
+        } else {
             vmsOfHost.put(machine, hardware.vms());
+            identified.put(
+                    machine,
+                    hardware.vms().stream().map(vm -> new Identified(vm, idOf(vm))).toList());
         }
+    }
+
+    VmMatcher copy() {
+        VmMatcher copy = new VmMatcher();
+        copy.idOfMachine = idOfMachine.clone();
+        copy.identified.putAll(identified);
+        copy.vmsOfHost.putAll(vmsOfHost);
+        copy.hosts.addAll(hosts);
+        return copy;
     }
 
     boolean isEmpty() {
@@ -61,14 +90,19 @@ final class VmMatcher {
 
     List<Match> match(MachineIndex machines) {
         Map<String, List<Place>> byId = new HashMap<>();
-        idOfMachine.forEach((machine, id) ->
-                byId.computeIfAbsent(key(id), absent -> new ArrayList<>(1)).add(machines.place(machine)));
+        for (int machine = 1; machine < idOfMachine.length; machine++) {
+            String id = idOfMachine[machine];
+            if (id != null) {
+                byId.computeIfAbsent(id, absent -> new ArrayList<>(1)).add(machines.place(machine));
+            }
+        }
         Set<String> cloned = idsOfClones();
         List<Match> matches = new ArrayList<>();
-        vmsOfHost.forEach((host, vms) -> {
-            for (ReportedVm vm : vms) {
+        identified.forEach((host, vms) -> {
+            for (Identified entry : vms) {
+                ReportedVm vm = entry.vm();
                 if (vm.mayBeGuest()) {
-                    String id = idOf(vm);
+                    String id = entry.id();
                     identify(vm, byId.getOrDefault(id, List.of()), cloned.contains(id), machines)
                             .forEach(guest -> matches.add(new Match(guest, machines.place(host), vm)));
                 }
@@ -90,10 +124,11 @@ final class VmMatcher {
     private Set<String> idsOfClones() {
         Map<String, String> firstNames = new HashMap<>();
         Set<String> shared = new HashSet<>();
-        for (List<ReportedVm> vms : vmsOfHost.values()) {
-            for (ReportedVm vm : vms) {
-                String id = idOf(vm);
-                if (id != null && !vm.name().equals(firstNames.computeIfAbsent(id, absent -> vm.name()))) {
+        for (List<Identified> vms : identified.values()) {
+            for (Identified entry : vms) {
+                String id = entry.id();
+                String name = entry.vm().name();
+                if (id != null && !name.equals(firstNames.computeIfAbsent(id, absent -> name))) {
                     shared.add(id);
                 }
             }
@@ -109,13 +144,17 @@ final class VmMatcher {
         }
         // A clone that has yet to enrol has no known id.
         Predicate<Place> mayBeIt =
-                place -> withId.isEmpty() || withId.contains(place) || !idOfMachine.containsKey(place.machine());
+                place -> withId.isEmpty() || withId.contains(place) || !hasId(place.machine());
         return Stream.of(vm.computerName(), vm.name())
                 .filter(Objects::nonNull)
                 .map(name -> machines.find(name).stream().filter(mayBeIt).toList())
                 .filter(found -> found.size() == 1)
                 .findFirst()
                 .orElse(withId);
+    }
+
+    private boolean hasId(int machine) {
+        return machine < idOfMachine.length && idOfMachine[machine] != null;
     }
 
     private static @Nullable String idOf(ReportedVm vm) {

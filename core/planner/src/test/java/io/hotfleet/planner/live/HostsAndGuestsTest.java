@@ -2,6 +2,7 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -487,11 +488,11 @@ class HostsAndGuestsTest extends HostStory {
 
         lists("hv-1", "dc-1");
         assertThat(guestsOf("hv-2")).containsExactly("dc-2");
-        int revision = fleet.model().topology().revision();
+        Topology before = fleet.model().topology();
         settle(Duration.ofMinutes(1));
         fleet.reportGuests(number("hv-2"), both);
         lists("hv-1", "dc-1");
-        assertThat(fleet.model().topology().revision()).isEqualTo(revision);
+        assertThat(fleet.model().topology()).isSameAs(before);
     }
 
     @Test
@@ -526,17 +527,19 @@ class HostsAndGuestsTest extends HostStory {
     }
 
     @Test
-    void aMoveWithinAClusterIsShownButChangesNoRevision() {
+    void aMoveWithinAClusterIsShownButWakesOnlyThePartnersOfTheGuest() {
         createHosts();
         cluster("node", 3);
         List<ReportedVm> role = List.of(new ReportedVm("dc-1", null, null, true, true, false));
         fleet.reportGuests(number("node-1"), role);
-        int revision = fleet.model().topology().revision();
+        settle(Duration.ofMinutes(1));
         lists("node-1");
         fleet.reportGuests(number("node-2"), role);
 
-        assertThat(fleet.model().topology().revision()).isEqualTo(revision);
-        assertThat(new ReportedGuests(fleet).current().hostsOf(number("dc-1")))
+        assertThat(fleet.context().state().loadOverdue(fleet.minute() + 1, Set.of(), 10).units())
+                .extracting(unit -> unit.unit().name())
+                .containsExactly("dc-1", "dc-2");
+        assertThat(fleet.model().topology().dependencies().serviceMap().placements().hostsOf(number("dc-1")))
                 .extracting(guest -> guest.host().machine())
                 .containsExactly(number("node-2"));
     }

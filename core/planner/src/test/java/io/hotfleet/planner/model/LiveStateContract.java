@@ -2,6 +2,8 @@ package io.hotfleet.planner.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
@@ -100,6 +102,30 @@ public abstract class LiveStateContract {
             in.state().restraints().wake(now);
             assertThat(in.state().restraints().held(UNITS).get()).isEqualTo(Map.of(2, obstacle));
             assertThat(due(in, now + 1)).containsExactly(2);
+        });
+    }
+
+    @Test
+    public void aReportWakesOnlyTheUnitsThatItConcernsAndKeepsTheRevision() {
+        startWithCommands();
+        int revision = fleet.with(in -> in.topology().revision());
+        String id = "01020304-0506-0708-090A-0B0C0D0E0F10";
+
+        fleet.reportFacts(1, new Membership.Reported(List.of(), null, null, id));
+        run(in -> assertThat(due(in, now + 1)).isEmpty());
+
+        fleet.reportGuests(3, List.of(new ReportedVm("s-4", null, null, true, false, false)));
+        fleet.restartService();
+        run(in -> {
+            assertThat(due(in, now + 1)).containsExactly(2, 3);
+            assertThat(in.topology().guestsOf(3)).containsExactly("s-4");
+        });
+
+        fleet.reportFacts(2, new Membership.Reported(List.of("dns"), null, null));
+        run(in -> {
+            assertThat(due(in, now + 1)).containsExactly(1, 2, 3);
+            assertThat(in.topology().machine(2).roles()).contains("dns");
+            assertThat(in.topology().revision()).isEqualTo(revision);
         });
     }
 

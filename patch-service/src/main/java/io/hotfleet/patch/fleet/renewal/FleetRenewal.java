@@ -220,7 +220,7 @@ public final class FleetRenewal {
                     fence,
                     renewal,
                     (transaction, row) ->
-                            replaceable.addAll(new MemberTables(transaction, row, fleets).report(reported)));
+                            LiveTransaction.of(transaction, row, clock.instant(), fleets).ifPresent(in -> replaceable.addAll(in.report(reported))));
             replaceable.retainAll(guessed);
             if (!replaceable.isEmpty()) {
                 locked(fence, renewal, (transaction, row) -> LiveTransaction.of(

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The stored state of each live fleet's renewal. Only changes are written: a check that finds none writes nothing.
 final class RenewalTables {
     private static final String SELECT = """
-            select f.id, f.fleet, f.version, f.topology, l.real_ms, l.fleet_ms, l.factor,
+            select f.id, f.fleet, f.version, f.topology - f.reports, l.real_ms, l.fleet_ms, l.factor,
               r.state, r.detail, r.revision, r.topology, r.valid_until, r.renewed
             from fleet f join live_fleet l using (fleet)
               left join lateral (select * from entitlement_renewal where fleet = f.fleet offset 0) r on true""";
