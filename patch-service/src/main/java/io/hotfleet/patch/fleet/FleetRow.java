@@ -12,8 +12,8 @@ import io.vertx.sqlclient.Row;
 /// @param swept number of the last unit that was asked for what is due before the clock
 /// @param topology count of changes to its machines and clusters, `entitlements` to those
 /// @param ringed the topology for which units were given their rings
-/// @param reports see [io.hotfleet.planner.topology.Topology#reports]. The columns `topology` and `ringed` include them,
-///     so that an instance of 0.7.0 notices each one during an upgrade
+/// @param reports counts the reports that have kept `topology`. The columns `topology` and `ringed` include them, so
+///     that an instance of 0.7.0 notices each one during an upgrade
 public record FleetRow(
         int number,
         FleetId id,
@@ -42,7 +42,8 @@ public record FleetRow(
                 row.getInteger(7),
                 row.getInteger(8),
                 row.getInteger(9),
-                row.getInteger(10), row.getInteger(11));
+                row.getInteger(10),
+                row.getInteger(11));
     }
 
     /// The minute of its last round, or else of its start.

@@ -1,6 +1,5 @@
 package io.hotfleet.patch.fleet;
 
-import io.hotfleet.planner.topology.RegisteredMachine;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
@@ -13,6 +12,7 @@ import io.hotfleet.planner.entitlement.Entitlements;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.postgres.StoredJson;
 import io.hotfleet.postgres.Transaction;
@@ -129,7 +129,8 @@ public class Fleets {
     }
 
     private KnownFleet known(Transaction transaction, FleetRow row, KnownFleet before, Edition edition) {
-        Topology topology = topology(transaction, row, before == null ? Topology.NONE : before.topology(), edition.plan());
+        Topology topology =
+                topology(transaction, row, before == null ? Topology.NONE : before.topology(), edition.plan());
         Entitlements held = before == null ? Entitlements.NONE : before.entitlements();
         Entitlements entitlements = held.revision() == row.entitlements()
                 ? held
@@ -153,9 +154,10 @@ public class Fleets {
             return before;
         }
         // Without the lock or a snapshot, a machine may have joined since the row was read.
-        List<RegisteredMachine> changed = new MemberTables(transaction, row, this).reportedSince(before.reports()).stream()
-                .filter(machine -> before.unitNumberOf(machine.number()) != 0)
-                .toList();
+        List<RegisteredMachine> changed = new MemberTables(transaction, row, this)
+                .reportedSince(before.reports()).stream()
+                        .filter(machine -> before.unitNumberOf(machine.number()) != 0)
+                        .toList();
         ExpectedTopology built = expected;
         return built != null && built.follows(before, row, changed)
                 ? built.topology()

@@ -1,21 +1,21 @@
 package io.hotfleet.patch.fleet;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.List;
-import io.hotfleet.planner.registry.MachineConversions;
-import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.planner.store.SlotTables;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.registry.MachineConversions;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A transaction in one live fleet.
 ///
@@ -57,7 +57,8 @@ public record LiveTransaction(
                 .flatMap(one -> Stream.ofNullable(one.cluster()))
                 .distinct()
                 .toList();
-        Membership membership = new Membership(plan(), members().extent(), members().clusters(clusters));
+        Membership membership =
+                new Membership(plan(), members().extent(), members().clusters(clusters));
         List<String> guessed = new ArrayList<>();
         members().machines(List.copyOf(facts.keySet())).forEach((name, machine) -> {
             Membership.Reported reported = facts.get(name);

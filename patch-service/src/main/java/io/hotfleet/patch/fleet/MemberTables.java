@@ -1,6 +1,5 @@
 package io.hotfleet.patch.fleet;
 
-import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
@@ -20,7 +19,6 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.policy.FleetDefinition;
-import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.state.MemberStore;
 import io.hotfleet.planner.topology.FleetModel;
@@ -28,11 +26,11 @@ import io.hotfleet.planner.topology.MachineClaim;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Roster;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +42,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The definition and the members of one fleet in PostgreSQL. Whoever changes them holds the fleet's lock.
@@ -266,7 +263,8 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
                 one.claim().dismissed(),
                 one.hardware().id(),
                 HardwareColumns.vms(one.hardware()),
-                one.domain(), next.reports()));
+                one.domain(),
+                next.reports()));
         sql.write(COUNT_REPORT, fleet());
         fleets.expect(new ExpectedTopology(fleet(), Set.copyOf(machines), next));
     }

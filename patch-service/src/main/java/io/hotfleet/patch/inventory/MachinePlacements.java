@@ -34,8 +34,7 @@ record MachinePlacements(LiveFleets fleets) {
     }
 
     MachinePlacement of(FleetId fleet, String name) {
-        return fleets.read(
-                fleet, in -> view(registered(in, name), in.model().topology()));
+        return fleets.read(fleet, in -> view(registered(in, name), in.model().topology()));
     }
 
     private static MachinePlacement view(RegisteredMachine machine, Topology topology) {

@@ -3,9 +3,9 @@ package io.hotfleet.patch.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hotfleet.patch.leadership.Terms;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.patch.catalog.Catalogues;
+import io.hotfleet.patch.leadership.Terms;
 import io.hotfleet.patch.packaging.PackagePublisher;
 import io.hotfleet.patch.rollout.LiveTest;
 import io.hotfleet.planner.cluster.ReportedVm;
@@ -53,11 +53,17 @@ class ReportsAcrossInstancesTest extends LiveTest {
 
     @BeforeEach
     void create() {
-        inJanuary("{'failureGate': {'number': 0, 'auto': true}}").machines(null, MACHINES).entitled(MACHINES);
+        inJanuary("{'failureGate': {'number': 0, 'auto': true}}")
+                .machines(null, MACHINES)
+                .entitled(MACHINES);
         id = new FleetId(fleet.id());
-        other = new LiveFleets(leader.database(), new Fleets(json, catalogues, packages, config, clock, contexts), clock);
+        other = new LiveFleets(
+                leader.database(), new Fleets(json, catalogues, packages, config, clock, contexts), clock);
         for (String controller : List.of("dc-1", "dc-2")) {
-            other.run(id, in -> in.report(Map.of(controller, new Membership.Reported(List.of("domain-controller"), null, null))));
+            other.run(
+                    id,
+                    in -> in.report(
+                            Map.of(controller, new Membership.Reported(List.of("domain-controller"), null, null))));
         }
         other.run(id, in -> list(in, "hv-1", "dc-1"));
         other.run(id, in -> list(in, "hv-2", "dc-2"));
@@ -113,7 +119,9 @@ class ReportsAcrossInstancesTest extends LiveTest {
         new ReportedGuests(in)
                 .report(
                         in.members().machines(List.of(host)).get(host),
-                        Stream.of(guests).map(name -> new ReportedVm(name, null, null, true, false, false)).toList());
+                        Stream.of(guests)
+                                .map(name -> new ReportedVm(name, null, null, true, false, false))
+                                .toList());
     }
 
     private Topology topology(LiveFleets instance) {
@@ -129,6 +137,8 @@ class ReportsAcrossInstancesTest extends LiveTest {
     }
 
     private int storedRevision() {
-        return leader.read(id, in -> in.sql().list("select topology from fleet where fleet = $1", row -> row.getInteger(0), in.fleet()).getFirst());
+        return leader.read(id, in -> in.sql()
+                .list("select topology from fleet where fleet = $1", row -> row.getInteger(0), in.fleet())
+                .getFirst());
     }
 }

@@ -1,11 +1,11 @@
 package io.hotfleet.planner.action;
 
-import io.hotfleet.planner.topology.TopologyChange;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.RestraintStore;
 import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.topology.TopologyChange;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 

@@ -176,8 +176,13 @@ public final class InMemoryLiveFleet implements FleetTransaction {
 
     public void reportFacts(int machine, Membership.Reported facts) {
         Membership membership = new Membership(
-                plan, members.extent(), members.clusters(facts.cluster() == null ? List.of() : List.of(facts.cluster())));
-        membership.report(Objects.requireNonNull(state.registry().roster.machines.get(member(machine).name())), facts);
+                plan,
+                members.extent(),
+                members.clusters(facts.cluster() == null ? List.of() : List.of(facts.cluster())));
+        membership.report(
+                Objects.requireNonNull(
+                        state.registry().roster.machines.get(member(machine).name())),
+                facts);
         membership.saveReports(this);
     }
 

@@ -1,6 +1,5 @@
 package io.hotfleet.planner.memory;
 
-import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
@@ -12,6 +11,7 @@ import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Roster;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import java.util.Collection;

@@ -1,16 +1,16 @@
 package io.hotfleet.planner.memory;
 
-import java.util.List;
-import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.state.MemberStore;
+import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.topology.TopologyBuilder;
 import io.hotfleet.planner.unit.Unit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 

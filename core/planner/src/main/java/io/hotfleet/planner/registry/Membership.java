@@ -1,6 +1,5 @@
 package io.hotfleet.planner.registry;
 
-import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
@@ -11,6 +10,7 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.MemberStore;
 import io.hotfleet.planner.state.RestraintStore;
 import io.hotfleet.planner.topology.MachineClaim;

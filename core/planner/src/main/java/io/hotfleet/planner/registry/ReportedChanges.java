@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/// Stores what machines have reported about themselves and their guests: roles, domains, claims, hardware ids and lists.
+/// Stores what machines have reported: roles, domains, claims, hardware ids and lists of guests.
 ///
 /// The units that a report concerns wake in its own transaction, so no wake-up depends on a leader's memory. A report
 /// that concerns the whole fleet is stored like an operator's change, with a new revision that wakes all units.

@@ -1,11 +1,7 @@
 package io.hotfleet.planner.registry;
 
-import io.hotfleet.planner.topology.TopologyChange;
-import io.hotfleet.planner.topology.Topology;
-import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.cluster.PlacementLists;
-import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.cluster.Placements;
 import io.hotfleet.planner.cluster.ReportedVm;
@@ -16,9 +12,11 @@ import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.state.FleetTransaction;
+import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Roster;
-import io.hotfleet.planner.topology.TopologyBuilder;
+import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.topology.TopologyChange;
 import io.hotfleet.planner.unit.Unit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +65,9 @@ public final class ReportedGuests {
         TopologyChange matched = hasNewStop ? change(with(host, merged)) : null;
         Set<ReportedVm> copies =
                 new StoppedCopies(in, matched == null ? placements() : placements(matched.after())).on(host.number());
-        List<ReportedVm> now = merged.stream().map(vm -> copies.contains(vm) ? vm.asCopy() : vm).toList();
+        List<ReportedVm> now = merged.stream()
+                .map(vm -> copies.contains(vm) ? vm.asCopy() : vm)
+                .toList();
         if (!Set.copyOf(now).equals(before)) {
             RegisteredMachine changed = with(host, now);
             new ReportedChanges(in, membership(List.of(changed)))
@@ -197,7 +197,8 @@ public final class ReportedGuests {
     }
 
     private List<Placements.Guest> reported(Collection<Member> guests, @Nullable Member host) {
-        return guests.stream().flatMap(guest -> placements().hostsOf(guest.number()).stream())
+        return guests.stream()
+                .flatMap(guest -> placements().hostsOf(guest.number()).stream())
                 .filter(guest -> guest.report() != null)
                 .filter(guest -> host == null || guest.host().machine() == host.number())
                 .toList();
@@ -210,10 +211,8 @@ public final class ReportedGuests {
         if (guests.isEmpty()) {
             return List.of();
         }
-        Command open = in.members()
-                .unit(model.topology().unit(host.unit()))
-                .state()
-                .open();
+        Command open =
+                in.members().unit(model.topology().unit(host.unit())).state().open();
         boolean isAboutToAsk = open != null
                 && open.restart()
                 && open.machine() == host.number()

@@ -1,6 +1,5 @@
 package io.hotfleet.planner.round;
 
-import io.hotfleet.planner.topology.TopologyChange;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.progress.RolloutCounts;
@@ -12,6 +11,7 @@ import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.RolloutStore;
 import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.topology.TopologyChange;
 import io.hotfleet.planner.unit.Unit;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ public final class FleetMemory {
     private @Nullable Instant sweepAt;
     private int swept;
     private @Nullable FleetModel model;
-    
+
     /// The topology that the counts and the pilots have followed.
     private Topology followed = Topology.NONE;
 

@@ -1,6 +1,5 @@
 package io.hotfleet.planner.state;
 
-import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -11,6 +10,7 @@ import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Registration;
 import io.hotfleet.planner.topology.Roster;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import java.util.Collection;
@@ -47,7 +47,7 @@ public interface MemberStore {
 
     void save(Roster.Edit edit);
 
-    /// Stores only what the machines have reported. It raises [Topology#reports] by one, and leaves the revision as it is.
+    /// Stores only what the machines have reported. It raises [Topology#reports] by one, and keeps the revision.
     ///
     /// @param next the topology afterwards
     void saveReports(List<RegisteredMachine> machines, Topology next);

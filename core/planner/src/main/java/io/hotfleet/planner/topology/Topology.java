@@ -93,10 +93,11 @@ public final class Topology {
 
         /// Whether the rings would be assigned as for other reports of the same machines.
         boolean hasRingInputsOf(Machines other) {
-            return hasDomainsOf(other) && IntStream.rangeClosed(1, names.last())
-                    .filter(this::has)
-                    .allMatch(number -> Objects.equals(kind(number), other.kind(number))
-                            && hosts.isHeld(number) == other.hosts.isHeld(number));
+            return hasDomainsOf(other)
+                    && IntStream.rangeClosed(1, names.last())
+                            .filter(this::has)
+                            .allMatch(number -> Objects.equals(kind(number), other.kind(number))
+                                    && hosts.isHeld(number) == other.hosts.isHeld(number));
         }
 
         boolean hasDomainsOf(Machines other) {
@@ -198,7 +199,11 @@ public final class Topology {
 
     record Place(String product, int ring) {}
 
-    Topology(int revision, int reports, TopologyBuilder.Source source, Machines machines,
+    Topology(
+            int revision,
+            int reports,
+            TopologyBuilder.Source source,
+            Machines machines,
             Units units,
             Dependencies dependencies,
             List<MaintenanceWindow> ringWindows,
@@ -425,7 +430,14 @@ public final class Topology {
         return IntStream.range(0, numbers.length).allMatch(i -> next.ring(i) == ring(numbers[i]))
                 ? Optional.empty()
                 : Optional.of(new Topology(
-                        revision + 1, reports, source, machines, units.assigned(next), dependencies, ringWindows, extraWindows));
+                        revision + 1,
+                        reports,
+                        source,
+                        machines,
+                        units.assigned(next),
+                        dependencies,
+                        ringWindows,
+                        extraWindows));
     }
 
     /// The product of a machine that the fleet has.

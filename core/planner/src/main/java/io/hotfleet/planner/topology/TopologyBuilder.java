@@ -1,8 +1,5 @@
 package io.hotfleet.planner.topology;
 
-import java.util.function.IntUnaryOperator;
-import java.util.function.Function;
-import java.util.Collection;
 import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.ExtraWindows;
@@ -23,12 +20,15 @@ import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /// Takes a fleet's machines, then its clusters, each in order of number. The topology keeps its builder, so add nothing
@@ -254,7 +254,8 @@ public final class TopologyBuilder {
         return build(
                 revision,
                 new Source(this, policy, seed),
-                machines -> divided(machines, undivided(machines), policy, seed, unit -> kept.getOrDefault(unit, RingUnit.NEW)));
+                machines -> divided(
+                        machines, undivided(machines), policy, seed, unit -> kept.getOrDefault(unit, RingUnit.NEW)));
     }
 
     /// What a topology was built from.
@@ -264,7 +265,8 @@ public final class TopologyBuilder {
             TopologyBuilder next = new TopologyBuilder(builder);
             next.reports(reports);
             changed.forEach(next::reported);
-            next.clusters.forEach(cluster -> next.claims.cluster(cluster.name(), cluster.nodes().toArray(String[]::new), next.names));
+            next.clusters.forEach(cluster ->
+                    next.claims.cluster(cluster.name(), cluster.nodes().toArray(String[]::new), next.names));
             return next.build(
                     before.revision(),
                     new Source(next, policy, seed),
@@ -293,7 +295,7 @@ public final class TopologyBuilder {
                 predatesReportedRoles,
                 claims.open(machine -> kinds.get(kindOf[machine]).product()),
                 hosts,
- controllers.domains());
+                controllers.domains());
         Units units = division.apply(machines);
         orders.forEach(order -> dependencies.order(order.first(), order.then()));
         return new Topology(
@@ -326,7 +328,9 @@ public final class TopologyBuilder {
 
     /// Assigns the rings and batches, and notes the order.
     private Units divided(Machines machines, Units units, Policy policy, long seed, IntUnaryOperator kept) {
-        if (policy.rings().size() <= 1 && !policy.hasBatchesOrOrder() && policy.allExtraWindows().isEmpty()) {
+        if (policy.rings().size() <= 1
+                && !policy.hasBatchesOrOrder()
+                && policy.allExtraWindows().isEmpty()) {
             return units;
         }
         RingUnits all = new RingUnits(machines, units, policy, kept, machine -> RingUnit.Takes.UNKNOWN);

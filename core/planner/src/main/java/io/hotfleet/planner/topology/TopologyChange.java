@@ -77,11 +77,14 @@ public record TopologyChange(Topology before, Topology after) {
 
     private boolean hasLostRole(int machine) {
         return hasOtherKind(machine)
-                && !after.machine(machine).roles().containsAll(before.machine(machine).roles());
+                && !after.machine(machine)
+                        .roles()
+                        .containsAll(before.machine(machine).roles());
     }
 
     private boolean hasOtherKind(int machine) {
-        return !Objects.equals(before.machineTable().kind(machine), after.machineTable().kind(machine));
+        return !Objects.equals(
+                before.machineTable().kind(machine), after.machineTable().kind(machine));
     }
 
     private boolean hasOtherFacts(int machine) {
@@ -128,8 +131,8 @@ public record TopologyChange(Topology before, Topology after) {
 
     /// Its own guests count too, because a stopped host's list no longer shows that they run.
     private void addPlaced(int machine, Set<Integer> changed) {
-        List<Guest> placed =
-                both().flatMap(topology -> placements(topology).hostsOf(machine).stream()).toList();
+        List<Guest> placed = both().flatMap(topology -> placements(topology).hostsOf(machine).stream())
+                .toList();
         if (!placed.stream().allMatch(TopologyChange::runsAndMigrates)) {
             changed.add(machine);
             placed.forEach(guest -> changed.add(guest.host().machine()));
@@ -150,16 +153,22 @@ public record TopologyChange(Topology before, Topology after) {
     /// A host no longer awaits a stopped virtual machine that runs on another one ([Placements#runsOnAnyHost]).
     private void addHostsOfNamesakes(List<Integer> hosts, Set<Integer> changed) {
         Set<String> names = new HashSet<>();
-        hosts.stream().flatMap(this::otherVms).filter(vm -> vm.hardwareId() != null).forEach(vm -> names.add(vm.name()));
+        hosts.stream()
+                .flatMap(this::otherVms)
+                .filter(vm -> vm.hardwareId() != null)
+                .forEach(vm -> names.add(vm.name()));
         if (!names.isEmpty()) {
-            hosts.stream().filter(host -> placements(after).vmsOf(host).stream()
+            hosts.stream()
+                    .filter(host -> placements(after).vmsOf(host).stream()
                             .anyMatch(vm -> !vm.running() && names.contains(vm.name())))
                     .forEach(changed::add);
         }
     }
 
     private void addMembersOfOtherServices(Set<Integer> changed) {
-        difference(before.dependencies().serviceMap().services(), after.dependencies().serviceMap().services())
+        difference(
+                        before.dependencies().serviceMap().services(),
+                        after.dependencies().serviceMap().services())
                 .flatMap(TopologyChange::involved)
                 .forEach(place -> changed.add(place.machine()));
     }
@@ -183,7 +192,8 @@ public record TopologyChange(Topology before, Topology after) {
         return machines()
                 .filter(machine -> !placements(before).vmsOf(machine).isEmpty()
                         || !placements(after).vmsOf(machine).isEmpty())
-                .boxed().toList();
+                .boxed()
+                .toList();
     }
 
     private IntStream machines() {

@@ -1,10 +1,10 @@
 package io.hotfleet.planner.topology;
 
-import java.util.Arrays;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.windows.HardwareId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,7 +62,9 @@ final class VmMatcher {
             vmsOfHost.put(machine, hardware.vms());
             identified.put(
                     machine,
-                    hardware.vms().stream().map(vm -> new Identified(vm, idOf(vm))).toList());
+                    hardware.vms().stream()
+                            .map(vm -> new Identified(vm, idOf(vm)))
+                            .toList());
         }
     }
 
@@ -143,8 +145,7 @@ final class VmMatcher {
             return withId;
         }
         // A clone that has yet to enrol has no known id.
-        Predicate<Place> mayBeIt =
-                place -> withId.isEmpty() || withId.contains(place) || !hasId(place.machine());
+        Predicate<Place> mayBeIt = place -> withId.isEmpty() || withId.contains(place) || !hasId(place.machine());
         return Stream.of(vm.computerName(), vm.name())
                 .filter(Objects::nonNull)
                 .map(name -> machines.find(name).stream().filter(mayBeIt).toList())

@@ -2,7 +2,6 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -31,6 +30,7 @@ import io.hotfleet.planner.slot.SlotCandidate;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.topology.ClusterSpec;
+import io.hotfleet.planner.topology.Topology;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -536,10 +536,18 @@ class HostsAndGuestsTest extends HostStory {
         lists("node-1");
         fleet.reportGuests(number("node-2"), role);
 
-        assertThat(fleet.context().state().loadOverdue(fleet.minute() + 1, Set.of(), 10).units())
+        assertThat(fleet.context()
+                        .state()
+                        .loadOverdue(fleet.minute() + 1, Set.of(), 10)
+                        .units())
                 .extracting(unit -> unit.unit().name())
                 .containsExactly("dc-1", "dc-2");
-        assertThat(fleet.model().topology().dependencies().serviceMap().placements().hostsOf(number("dc-1")))
+        assertThat(fleet.model()
+                        .topology()
+                        .dependencies()
+                        .serviceMap()
+                        .placements()
+                        .hostsOf(number("dc-1")))
                 .extracting(guest -> guest.host().machine())
                 .containsExactly(number("node-2"));
     }

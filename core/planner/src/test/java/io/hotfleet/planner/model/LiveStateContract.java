@@ -2,8 +2,6 @@ package io.hotfleet.planner.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.planner.cluster.ReportedVm;
-import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
@@ -11,6 +9,7 @@ import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
+import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
@@ -19,6 +18,7 @@ import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.progress.UnitReader;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.restart.RestartFence;
 import io.hotfleet.planner.restart.RestartSlot;

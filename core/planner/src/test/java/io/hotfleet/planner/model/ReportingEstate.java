@@ -1,8 +1,5 @@
 package io.hotfleet.planner.model;
 
-import java.util.Optional;
-import io.hotfleet.planner.round.FleetMemory;
-import io.hotfleet.planner.round.FleetRound;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
@@ -19,6 +16,8 @@ import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.restart.FleetHold;
+import io.hotfleet.planner.round.FleetMemory;
+import io.hotfleet.planner.round.FleetRound;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.MachineSpec;
 import java.time.Duration;
@@ -27,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 /// A seeded fleet in a baseline month, whose agents report lists, roles, domains, clusters and hardware ids that need
 /// not be true. It is large and loosely connected, so that most reports concern only a part of it.
 final class ReportingEstate {
-    private static final List<String> ROLES = List.of("domain-controller", "domain-controller", "hyper-v", "dns", "sql-server");
+    private static final List<String> ROLES =
+            List.of("domain-controller", "domain-controller", "hyper-v", "dns", "sql-server");
     private static final List<String> CLAIMS = List.of("node", "db1", "unknown", "other");
     private static final int HARDWARE_IDS = 12;
 
@@ -153,7 +154,8 @@ final class ReportingEstate {
         }
         all.stream()
                 .filter(one -> !down.contains(one) && !withoutAgent.contains(one))
-                .forEach(one -> fleet.heartbeat(number(one), fleet.node(number(one)).seq()));
+                .forEach(one ->
+                        fleet.heartbeat(number(one), fleet.node(number(one)).seq()));
     }
 
     private void send(String name, Command command, Outcome outcome) {
@@ -188,12 +190,18 @@ final class ReportingEstate {
         switch (dice.below(4)) {
             case 0 -> id = hardwareId();
             case 1 -> claims.put(name, claims.get(name) == null ? dice.pick(CLAIMS) : null);
-            default -> roles.merge(
-                    name,
-                    List.of(dice.pick(ROLES)),
-                    (had, added) -> dice.oneIn(5) ? added : Stream.concat(had.stream(), added.stream()).distinct().toList());
+            default ->
+                roles.merge(
+                        name,
+                        List.of(dice.pick(ROLES)),
+                        (had, added) -> dice.oneIn(5)
+                                ? added
+                                : Stream.concat(had.stream(), added.stream())
+                                        .distinct()
+                                        .toList());
         }
-        Membership.Reported facts = new Membership.Reported(roles.getOrDefault(name, List.of()), claims.get(name), null, id, domain);
+        Membership.Reported facts =
+                new Membership.Reported(roles.getOrDefault(name, List.of()), claims.get(name), null, id, domain);
         log.add(name + " reports " + facts);
         fleet.reportFacts(number(name), facts);
     }
@@ -216,7 +224,9 @@ final class ReportingEstate {
     }
 
     private static String describe(ReportedVm vm) {
-        return "%s %s%s%s".formatted(vm.name(), vm.hardwareId(), vm.running() ? "" : " stopped", vm.clustered() ? " clustered" : "");
+        return "%s %s%s%s"
+                .formatted(
+                        vm.name(), vm.hardwareId(), vm.running() ? "" : " stopped", vm.clustered() ? " clustered" : "");
     }
 
     private String hardwareId() {

@@ -2,33 +2,30 @@ package io.hotfleet.planner.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.planner.machine.Command;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import io.hotfleet.planner.machine.HostOutage;
-import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.cluster.Dependencies;
+import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.Rollout;
-import io.hotfleet.planner.round.FleetMemory;
-import io.hotfleet.planner.round.FleetRound;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.topology.TopologyBuilder;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Objects;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +40,6 @@ class WakingModelTest {
     private static final int SEEDS = Boolean.getBoolean("thorough") ? 50 : 5;
     private static final int STEPS = 40;
 
-    
     private int reports;
     private int reportsThatSparedMost;
 
@@ -51,10 +47,13 @@ class WakingModelTest {
     void wakingTheConcernedUnitsHasTheEffectOfWakingAll() {
         Long one = Long.getLong("seed");
         long first = Long.getLong("from", 0);
-        LongStream seeds = one != null ? LongStream.of(one) : LongStream.range(first, first + Integer.getInteger("seeds", SEEDS));
+        LongStream seeds =
+                one != null ? LongStream.of(one) : LongStream.range(first, first + Integer.getInteger("seeds", SEEDS));
         seeds.forEach(this::run);
 
-        assertThat(reportsThatSparedMost).as("reports that let most units sleep").isGreaterThan(reports / 3);
+        assertThat(reportsThatSparedMost)
+                .as("reports that let most units sleep")
+                .isGreaterThan(reports / 3);
     }
 
     private void run(long seed) {
@@ -70,7 +69,10 @@ class WakingModelTest {
                     settleCompletely(estate);
                     IntStream.range(0, reportsAtOnce).forEach(report -> estate.report());
                 }
-                compare(resolved(rebuilt(narrow.fleet)), resolved(narrow.fleet.model().topology()), "the topology follows the reports");
+                compare(
+                        resolved(rebuilt(narrow.fleet)),
+                        resolved(narrow.fleet.model().topology()),
+                        "the topology follows the reports");
                 countSleepers(narrow.fleet);
                 if (dice.oneIn(3)) {
                     narrow.changeLeader();
@@ -82,7 +84,8 @@ class WakingModelTest {
                 compare(outcome(broad.fleet), outcome(narrow.fleet), "no unit misses a wake-up");
             }
         } catch (RuntimeException e) {
-            throw new AssertionError("-Dseed=%d: %s%n%s".formatted(seed, e.getMessage(), String.join("\n", narrow.log)), e);
+            throw new AssertionError(
+                    "-Dseed=%d: %s%n%s".formatted(seed, e.getMessage(), String.join("\n", narrow.log)), e);
         }
     }
 
@@ -101,7 +104,8 @@ class WakingModelTest {
     private void countSleepers(InMemoryLiveFleet fleet) {
         LiveContext in = fleet.context();
         int units = in.topology().lastUnit();
-        int due = in.state().loadOverdue(in.minute() + 1, Set.of(), units).units().size();
+        int due =
+                in.state().loadOverdue(in.minute() + 1, Set.of(), units).units().size();
         reports++;
         reportsThatSparedMost += 2 * due < units ? 1 : 0;
     }
@@ -114,16 +118,25 @@ class WakingModelTest {
         Map<String, Object> outcome = new TreeMap<>();
         for (UnitSnapshot unit : in.load(numbers).values()) {
             String name = unit.unit().name();
-            outcome.put("command of " + name, Optional.ofNullable(unit.state().open()).map(Command::machine));
-            outcome.put("obstacle of " + name, Optional.ofNullable(held.get(unit.unit().number())).map(Obstacle::code));
-            outcome.put("marks of " + name, unit.nodes().stream().map(WakingModelTest::marks).toList());
+            outcome.put(
+                    "command of " + name,
+                    Optional.ofNullable(unit.state().open()).map(Command::machine));
+            outcome.put(
+                    "obstacle of " + name,
+                    Optional.ofNullable(held.get(unit.unit().number())).map(Obstacle::code));
+            outcome.put(
+                    "marks of " + name,
+                    unit.nodes().stream().map(WakingModelTest::marks).toList());
             outcome.put("ring of " + name, unit.unit().ring());
         }
         for (Rollout rollout : fleet.rollouts()) {
             Clearance clearance = rollout.clearance();
             outcome.put("state of " + rollout.key(), List.of(rollout.state().name(), rollout.rings()));
-            outcome.put("pilots of " + rollout.key(), List.of(clearance.soaked(), clearance.awaited(), clearance.ahead()));
-            outcome.put("counts of " + rollout.key(), in.state().rollouts().kept(rollout.key().id()));
+            outcome.put(
+                    "pilots of " + rollout.key(), List.of(clearance.soaked(), clearance.awaited(), clearance.ahead()));
+            outcome.put(
+                    "counts of " + rollout.key(),
+                    in.state().rollouts().kept(rollout.key().id()));
         }
         return outcome;
     }
@@ -131,7 +144,8 @@ class WakingModelTest {
     /// A guest's second review may add a minute to its host's time.
     private static Set<Object> marks(Node node) {
         return node.marks().entries().stream()
-                .<Object>map(mark -> mark instanceof HostOutage outage ? outage.entering(outage.phase(), 0, 0) : mark).collect(Collectors.toSet());
+                .<Object>map(mark -> mark instanceof HostOutage outage ? outage.entering(outage.phase(), 0, 0) : mark)
+                .collect(Collectors.toSet());
     }
 
     /// As an instance reads it that has no cache.

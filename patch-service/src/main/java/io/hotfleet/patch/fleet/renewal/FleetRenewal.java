@@ -14,7 +14,6 @@ import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
-import io.hotfleet.patch.fleet.MemberTables;
 import io.hotfleet.patch.fleet.edit.EntitlementService;
 import io.hotfleet.patch.fleet.renewal.RenewalTables.Renewal;
 import io.hotfleet.patch.leadership.TermEnded;
@@ -216,11 +215,8 @@ public final class FleetRenewal {
                                         shared.domain())));
             }
             List<String> replaceable = new ArrayList<>();
-            locked(
-                    fence,
-                    renewal,
-                    (transaction, row) ->
-                            LiveTransaction.of(transaction, row, clock.instant(), fleets).ifPresent(in -> replaceable.addAll(in.report(reported))));
+            locked(fence, renewal, (transaction, row) -> LiveTransaction.of(transaction, row, clock.instant(), fleets)
+                    .ifPresent(in -> replaceable.addAll(in.report(reported))));
             replaceable.retainAll(guessed);
             if (!replaceable.isEmpty()) {
                 locked(fence, renewal, (transaction, row) -> LiveTransaction.of(

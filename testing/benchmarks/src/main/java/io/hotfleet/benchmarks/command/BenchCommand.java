@@ -48,7 +48,9 @@ import picocli.CommandLine.Parameters;
             "idle       agents without work that call through the gateway with proofs, and 200 idle fleets: processor time"
                     + " and transactions of the whole stack. --sizes are the numbers of agents. Verifies each response",
             "live       a hotpatch month of an estate (10k machines) as a live fleet, with reports in batches: time, longest"
-                    + " round and heap. Verifies that every machine is updated and every report counted",
+                    + " round and heap. Verifies that every machine is updated and every report counted. With --night,"
+                    + " a baseline night of a Hyper-V estate (1k and 10k machines) with heartbeats, slots and hosts' lists:"
+                    + " processor time, WAL and longest round. Verifies that no report or wake-up is lost",
             "monthly    hotfleet report for 10k machines with a year of history. Verifies each machine's row",
             "slots      latency of a slot request, relative to one PostgreSQL commit. Verifies each response",
             "crashes    kills patch-service and its database at random while nodes report. Verifies that each acknowledged"
@@ -82,7 +84,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--beside",
             paramLabel = "CHECKOUT",
-            description = "also measure another checkout; for commands and idle")
+            description = "also measure another checkout; for commands, idle and live --night")
     private Path beside;
 
     @Option(
@@ -169,6 +171,9 @@ public final class BenchCommand implements Callable<Integer> {
             description = "compare the rate of reports through the HTTPS gateway with the direct rate")
     private boolean gateway;
 
+    @Option(names = "--night", description = "play a night with hosts instead of a month; for live")
+    private boolean night;
+
     @Override
     public Integer call() {
         check("--kills", kills);
@@ -182,8 +187,11 @@ public final class BenchCommand implements Callable<Integer> {
             throw Failure.badInput("--events applies to bench health, and needs --data too");
         }
         check("--threads", threads);
-        if (beside != null && !List.of("commands", "idle").contains(what)) {
-            throw Failure.badInput("--beside applies to bench commands and idle, not to bench " + what);
+        if (night && !what.equals("live")) {
+            throw Failure.badInput("--night applies to bench live, not to bench " + what);
+        }
+        if (beside != null && !night && !List.of("commands", "idle").contains(what)) {
+            throw Failure.badInput("--beside applies to bench commands, idle and live --night, not to bench " + what);
         }
         if (gateway && (!what.equals("reports") || replicas != null)) {
             throw Failure.badInput("--gateway applies only to bench reports, without --replicas");
@@ -200,9 +208,7 @@ public final class BenchCommand implements Callable<Integer> {
             case "jmh" -> new BenchmarkProcess(Home.current()).jmh();
             case "health" -> new BenchmarkProcess(Home.current()).health(data, events, trials, seed);
             case "idle" -> idle(Sizes.AGENTS.read(sizes == null ? List.of("2k", "11k") : sizes));
-            case "live" ->
-                new BenchmarkProcess(Home.current())
-                        .liveMonth(seed, Sizes.ESTATE.read(sizes == null ? List.of("10k") : sizes));
+            case "live" -> night ? night() : month();
             case "start" -> start();
             case "failover" -> new BenchmarkProcess(Home.current()).failover();
             case "reports" -> reports(new BenchmarkProcess(Home.current()));
@@ -244,6 +250,18 @@ public final class BenchCommand implements Callable<Integer> {
         BenchmarkProcess process = new BenchmarkProcess(Home.current());
         int own = process.idle(Home.current().checkout(), seed, 200, agents);
         return beside == null ? own : Math.max(own, process.idle(beside, seed, 12, List.of()));
+    }
+
+    private int month() {
+        return new BenchmarkProcess(Home.current())
+                .liveMonth(seed, Sizes.ESTATE.read(sizes == null ? List.of("10k") : sizes));
+    }
+
+    private int night() {
+        List<Integer> machines = Sizes.ESTATE.read(sizes == null ? List.of("1k", "10k") : sizes);
+        BenchmarkProcess process = new BenchmarkProcess(Home.current());
+        int own = process.liveNight(Home.current().checkout(), machines);
+        return beside == null ? own : Math.max(own, process.liveNight(beside, machines));
     }
 
     private int commands(List<Integer> machines) {

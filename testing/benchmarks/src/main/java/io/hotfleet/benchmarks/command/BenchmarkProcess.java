@@ -134,6 +134,14 @@ final class BenchmarkProcess {
                 .orElse(0);
     }
 
+    /// A night with hosts, on the packaged services of a checkout.
+    int liveNight(Path checkout, List<Integer> sizes) {
+        return onOwnStack(
+                checkout.toAbsolutePath(),
+                "io.hotfleet.benchmarks.live.LiveNightBench",
+                sizes.stream().map(Object::toString).toList());
+    }
+
     private int onOwnStack(String main, List<String> arguments) {
         return onOwnStack(home.checkout(), main, arguments);
     }

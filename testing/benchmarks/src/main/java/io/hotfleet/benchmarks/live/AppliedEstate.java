@@ -43,7 +43,7 @@ final class AppliedEstate {
     }
 
     /// In batches. The entries must have weekly windows and name their updates.
-    private static void register(PatchProcess patch, String path, JsonNode rest) {
+    static void register(PatchProcess patch, String path, JsonNode rest) {
         List<String> facts = new ArrayList<>();
         List<JsonNode> servers = new ArrayList<>();
         List<JsonNode> clusters = new ArrayList<>();

@@ -123,6 +123,20 @@ record LiveFleet(ServiceClient patch, String id, int machines, String kb) {
         return new LiveFleet(patch, id, machines, kb);
     }
 
+    /// The product's baseline or cumulative update of a month.
+    static String restartKb(ServiceClient patch, String product, String month) {
+        return get(patch, "api/v1/releases?limit=1000&product=" + product)
+                .path("items")
+                .valueStream()
+                .filter(release -> release.path("month").asText().equals(month))
+                .filter(release -> List.of("BASELINE", "CUMULATIVE")
+                        .contains(release.path("kind").asText()))
+                .findFirst()
+                .orElseThrow()
+                .path("kb")
+                .asText();
+    }
+
     private static String newest(ServiceClient patch) {
         return get(patch, "api/v1/releases?limit=1000&product=" + PRODUCT)
                 .path("items")

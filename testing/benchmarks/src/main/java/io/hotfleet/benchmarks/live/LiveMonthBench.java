@@ -5,7 +5,6 @@ import io.hotfleet.benchmarks.GeneratedEstate;
 import io.hotfleet.benchmarks.live.StackUsage.Used;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
-import io.hotfleet.stack.client.ServiceClient;
 import io.hotfleet.stack.process.ProgressWait;
 import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.supervisor.StackLease;
@@ -101,18 +100,7 @@ public final class LiveMonthBench {
     }
 
     private String kb(String product) {
-        ServiceClient client = patch.client();
-        return ServiceClient.json(client.send(client.request("api/v1/releases?limit=1000&product=" + product)
-                        .build()))
-                .path("items")
-                .valueStream()
-                .filter(release -> release.path("month").asText().equals(MONTH_BEFORE))
-                .filter(release -> List.of("BASELINE", "CUMULATIVE")
-                        .contains(release.path("kind").asText()))
-                .findFirst()
-                .orElseThrow()
-                .path("kb")
-                .asText();
+        return LiveFleet.restartKb(patch.client(), product, MONTH_BEFORE);
     }
 
     private void measure(String what, Runnable work) {

@@ -34,7 +34,9 @@ class BenchCommandTest {
                 "bench months --gate strict",
                 "bench --beside-max many",
                 "bench kernel --sizes 2m",
-                "bench kernel --beside ."
+                "bench kernel --beside .",
+                "bench live --beside .",
+                "bench idle --night"
             })
     void badUsageIsRejectedBeforeAnythingStarts(String arguments) {
         assertThat(CommandLines.ofTool(new BenchCommand()).execute(arguments.split(" ")))

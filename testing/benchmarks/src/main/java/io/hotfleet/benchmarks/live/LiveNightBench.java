@@ -1,0 +1,196 @@
+package io.hotfleet.benchmarks.live;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.benchmarks.live.StackUsage.Used;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.client.ServiceClient;
+import io.hotfleet.stack.postgres.PostgresServer;
+import io.hotfleet.stack.process.ProgressWait;
+import io.hotfleet.stack.supervisor.RunningStack;
+import io.hotfleet.stack.supervisor.StackLease;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// The first 100 minutes of a baseline night of a [HostedEstate] in one ring, and then one host's changed list.
+///
+/// The fleet's clock stands still, and moves in steps once the scheduler has nothing left to do. Every build therefore
+/// gives the same commands, however slow it is. Each measurement lasts until the stack is quiet again.
+@NullMarked
+public final class LiveNightBench {
+    private static final String FLEET = "night";
+    private static final String INSTALLED_MONTH = "2026-07";
+    private static final int STEPS = 10;
+    private static final Duration STEP = Duration.ofMinutes(10);
+
+    /// One step before the window.
+    private static final String CLOCK = "\"clock\": {\"at\": \"2026-10-14T20:50:00Z\", \"factor\": 0}";
+
+    /// No machine falls silent while a slow build works.
+    private static final String DEFINITION = """
+            {%s, "heartbeatSeconds": 3600,
+             "policy": {"failureGate": {"number": 0, "auto": true}, "clusterSoakMinutes": 30}}""".formatted(CLOCK);
+
+    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration QUIET_SPAN = Duration.ofSeconds(5);
+    private static final double QUIET_PROCESSOR_MS = 300;
+    private static final int QUIET_SPANS_MAX = 12;
+
+    /// As in a fleet that has been running. Sending them one by one would take older builds longer than the night.
+    private static final String STORE_LISTS = """
+            with lists as (update machine set vms = l.value from json_each_text(?::json) l where name = l.key returning 1),
+              raised as (update fleet set topology = topology + 1 returning 1)
+            select count(*) from lists""";
+
+    /// Only a simulated fleet's clock can skip by itself, and its heartbeats do not count.
+    private static final String MOVE_CLOCK =
+            "with moved as (update live_fleet set fleet_ms = fleet_ms + ? returning 1) select count(*) from moved";
+
+    private static final String IS_SETTLED = """
+            select count(*) from fleet f join live_fleet l using (fleet)
+            where f.clock > l.fleet_ms / 60000
+              and not exists (select from unit_due where fleet = f.fleet and due < f.clock)
+              and not exists (select from pending_report where fleet = f.fleet)
+              and not exists (select from heartbeat where fleet = f.fleet and back)""";
+
+    private final StackLease lease;
+    private final PatchProcess patch;
+    private final Postgres postgres;
+    private final HostedEstate estate;
+    private final LiveFleet fleet;
+    private final NightAgents agents;
+    private double longestRoundSeconds;
+
+    private LiveNightBench(StackLease lease, PatchProcess patch, int size) {
+        Map<String, String> kbs = new HashMap<>();
+        this.lease = lease;
+        this.patch = patch;
+        this.postgres = new Postgres(patch.settings(), lease);
+        this.estate = new HostedEstate(
+                size,
+                product -> kbs.computeIfAbsent(
+                        product, _ -> LiveFleet.restartKb(patch.client(), product, INSTALLED_MONTH)));
+        this.fleet = new LiveFleet(patch.client(), FLEET, estate.machines().size(), "");
+        this.agents = new NightAgents(fleet, estate);
+    }
+
+    /// @param arguments the numbers of machines, which share one stack
+    public static void main(String[] arguments) {
+        Home home = Home.current();
+        System.out.println(home.checkout());
+        boolean right = RunningStack.use(true, lease -> {
+            try (PatchProcess patch = new PatchProcess(home, lease)) {
+                List<Boolean> results = Stream.of(arguments)
+                        .map(size -> new LiveNightBench(lease, patch, Integer.parseInt(size)).run())
+                        .toList();
+                return !results.contains(false);
+            }
+        });
+        System.exit(right ? 0 : 1);
+    }
+
+    private boolean run() {
+        register();
+        measure("%,d machines, the night".formatted(fleet.machines()), this::playNight);
+        System.out.printf(
+                "  %,d commands, %,d slots, %,d changed lists. Longest round: %.1f s%n",
+                agents.reports(), agents.slots(), agents.changedLists(), longestRoundSeconds);
+        boolean restartedHosts = agents.changedLists() > 0;
+        for (boolean running : List.of(false, true)) {
+            measure(running ? "  one list, a guest starts" : "  one list, a guest stops", () -> {
+                agents.switchGuest("b0-host-0", running);
+                settle();
+            });
+        }
+        boolean right = restartedHosts
+                && fleet.counted() == agents.reports()
+                && patch.metric("hotfleet_patch_missed_wakeups_total") == 0;
+        System.out.print(right ? "" : "WRONG: no host restarted, a report was lost, or a unit missed a wake-up\n");
+        for (Service service : List.of(Service.PATCH, Service.LICENSING)) {
+            ServiceClient client = patch.client(service);
+            client.send(client.request("api/v1/fleets/" + FLEET).DELETE().build());
+        }
+        return right;
+    }
+
+    private void register() {
+        String path = "api/v1/fleets/" + FLEET;
+
+        LiveFleet.put(patch.client(), path, DEFINITION);
+        LiveFleet.put(patch.client(Service.LICENSING), path, "{" + CLOCK + "}");
+        AppliedEstate.register(patch, path, estate.entries());
+        ObjectNode lists = JsonMapper.builder().build().createObjectNode();
+        estate.guestsByHost().keySet().forEach(host -> lists.put(host, agents.usualList(host)));
+        postgres.number(STORE_LISTS, lists.toString());
+        await("the entitlements", () -> postgres.number("select count(*) from entitlement") >= fleet.machines());
+        beat();
+        awaitQuiet();
+    }
+
+    private void playNight() {
+        for (int step = 0; step < STEPS; step++) {
+            postgres.number(MOVE_CLOCK, STEP.toMillis());
+            agents.finishCommands();
+            settle();
+            beat();
+            agents.beginCommands();
+            longestRoundSeconds = Math.max(longestRoundSeconds, patch.metric("hotfleet_patch_round_seconds_max"));
+        }
+        postgres.number(MOVE_CLOCK, STEP.toMillis());
+        agents.finishCommands();
+        settle();
+    }
+
+    private void beat() {
+        long sentMs = System.currentTimeMillis();
+        agents.sendHeartbeats();
+        await("the heartbeats", () -> postgres.number("select count(*) from heartbeat where seen_ms < ?", sentMs) == 0);
+        settle();
+    }
+
+    private void settle() {
+        await("the scheduler", () -> postgres.number(IS_SETTLED) == 1);
+    }
+
+    /// Each query opens a connection, so it asks less often than [PatchProcess#await] would.
+    private void await(String what, BooleanSupplier done) {
+        patch.await(what, () -> {
+            ProgressWait.pause(POLL);
+            return done.getAsBoolean();
+        });
+    }
+
+    /// A change can have effects after its round, such as a census or a renewal of the entitlements.
+    private void awaitQuiet() {
+        for (int span = 0; span < QUIET_SPANS_MAX; span++) {
+            StackUsage before = StackUsage.of(lease, patch, postgres);
+            ProgressWait.pause(QUIET_SPAN);
+            if (StackUsage.of(lease, patch, postgres).since(before).totalMs() < QUIET_PROCESSOR_MS) {
+                return;
+            }
+        }
+        System.out.println("The stack did not come to rest, so its background work is included.");
+    }
+
+    private void measure(String what, Runnable work) {
+        StackUsage before = StackUsage.of(lease, patch, postgres);
+        long wal = postgres.walBytes();
+        work.run();
+        awaitQuiet();
+        Used used = StackUsage.of(lease, patch, postgres).since(before);
+        System.out.printf(
+                "%s: %.2f processor s (patch-service %.2f, PostgreSQL %.2f) in %.0f s, %,d KiB of WAL%n",
+                what,
+                used.totalMs() / 1_000,
+                used.processorMs(Service.PATCH.module()) / 1_000,
+                used.processorMs(PostgresServer.NAME) / 1_000,
+                used.seconds(),
+                (postgres.walBytes() - wal) >> 10);
+    }
+}
