@@ -12,8 +12,7 @@ interface FleetConfig {
 
     /// The maximum number of machines, across all fleets, whose topology is cached in memory. Each needs about 60
     /// bytes, and several hundred with a hardware id or a host. Requests for a fleet that does not fit alongside
-    // those
-    /// in use get 503.
+    /// those in use get 503.
     @WithDefault("2000000")
     int knownMax();
 }
