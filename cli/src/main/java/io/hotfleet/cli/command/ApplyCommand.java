@@ -121,6 +121,9 @@ final class ApplyCommand implements Callable<Integer> {
     private ColumnOption columns = new ColumnOption();
 
     @Mixin
+    private GroupOptions groups = new GroupOptions();
+
+    @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
 
     @Override
@@ -132,7 +135,7 @@ final class ApplyCommand implements Callable<Integer> {
                 .map(fault -> UpdateFault.parse("--faulty", fault))
                 .distinct()
                 .toList();
-        List<InputFile> inputs = columns.files(files, SetupOptions.answer(hotpatching));
+        List<InputFile> inputs = columns.files(files, SetupOptions.answer(hotpatching), groups.choices());
         InputFile overlay = releases == null ? null : InputFile.of(releases);
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(
                 Map.of("dryRun", dryRun, "prune", prune, "anyTime", anyTime, "simulate", simulate, "faulty", faulty));

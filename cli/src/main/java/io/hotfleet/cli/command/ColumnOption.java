@@ -50,14 +50,15 @@ final class ColumnOption {
 
     /// The named files and those in the named folders, each with the mappings.
     List<InputFile> files(List<String> names) {
-        return files(names, null);
+        return files(names, null, List.of());
     }
 
-    List<InputFile> files(List<String> names, @Nullable HotpatchAnswer hotpatching) {
+    List<InputFile> files(List<String> names, @Nullable HotpatchAnswer hotpatching, List<String> more) {
         List<String> choices = new ArrayList<>(validated("--column", "", columns));
         choices.addAll(validated("--leave-out", TableChoices.LEAVE_OUT, leaveOut));
         choices.addAll(validated("--keep", TableChoices.KEEP, keep));
         choices.addAll(validated("--value", TableAnswers.VALUE, values));
+        choices.addAll(more);
         if (headerRow != null) {
             choices.addAll(validated("--header-row", TableAnswers.HEADER, List.of(headerRow.toString())));
         }
@@ -67,7 +68,7 @@ final class ColumnOption {
         return InputFile.all(names).stream().map(file -> file.with(choices)).toList();
     }
 
-    private static List<String> validated(String option, String prefix, List<String> values) {
+    static List<String> validated(String option, String prefix, List<String> values) {
         List<String> choices = values.stream().map(value -> prefix + value).toList();
         try {
             ColumnChoices.validate(choices);

@@ -60,6 +60,9 @@ final class InitCommand implements Runnable {
     private ColumnOption columns = new ColumnOption();
 
     @Mixin
+    private GroupOptions groups = new GroupOptions();
+
+    @Mixin
     private DetailsOption details = new DetailsOption();
 
     @Spec
@@ -73,7 +76,7 @@ final class InitCommand implements Runnable {
         }
         Pace chosen = pace();
         if (setup != null) {
-            setup.write(output, file, columns, chosen, details, arguments());
+            setup.write(output, file, columns, groups.choices(), chosen, details, arguments());
             return;
         }
         output.write(chosen == Pace.PROMPT ? promptExample() : example());

@@ -6,6 +6,7 @@ import io.hotfleet.cli.vendor.LocalVendorData;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.ShellCommand;
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -109,7 +110,8 @@ final class SetupOptions {
 
     @Option(
             names = "--accept-proposals",
-            description = "give the proposed answer to each question, and list what is assumed")
+            description =
+                    "give the proposed answer to each question, add the proposed groups, and list what is assumed")
     private boolean acceptProposals;
 
     @Option(
@@ -132,11 +134,12 @@ final class SetupOptions {
     private List<String> rolesApart = List.of();
 
     /// The notes that only confirm or explain the result, or that one line summarises.
-    private static final List<SetupText> DETAILS = List.of(
-            SetupText.PILOTS_ARE, SetupText.SCHEDULE_KEPT, SetupText.OWN_RINGS_COST, SetupText.ROLE_RESTARTS_TOGETHER);
+    private static final List<SetupText> DETAILS =
+            List.of(SetupText.PILOTS_ARE, SetupText.SCHEDULE_KEPT, SetupText.OWN_RINGS_COST);
 
     private static final String HAS_FLEET_FILE =
             "--from takes tables and exports, but one of the files is a fleet file";
+    private static final int GROUPS_SHOWN_MAX = 20;
     private static final int DOUBTS_SHOWN_MAX = 5;
     private static final int DOUBTS_LOGGED_MAX = 20;
 
@@ -146,15 +149,19 @@ final class SetupOptions {
     /// Whether to print only the result, and what can do harm.
     private boolean folded;
 
+    private List<String> groupAnswers = List.of();
+
     /// @param arguments of the command, to repeat them with further options
     void write(
             OutputFile output,
             String name,
             ColumnOption columns,
+            List<String> groupAnswers,
             Pace pace,
             DetailsOption details,
             List<String> arguments) {
         folded = details.foldsMessages();
+        this.groupAnswers = groupAnswers;
         SetupProposal proposal = propose(columns, pace, acceptProposals);
         int usualLimit = folded ? DOUBTS_SHOWN_MAX : DOUBTS_LOGGED_MAX;
         int rowsMax = details.isRequested() ? Integer.MAX_VALUE : usualLimit;
@@ -226,10 +233,7 @@ final class SetupOptions {
                             ChangeWords.names(proposal.withoutWitness()),
                             proposal.withoutWitness().getFirst()));
         }
-        if (folded && !proposal.rolesTogether().isEmpty()) {
-            Messages.print("each of these roles restarts all at once, unless you add --keep-apart ROLE: "
-                    + ChangeWords.names(proposal.rolesTogether()));
-        }
+        printGroups(proposal.proposedGroups(), details.isRequested() ? Integer.MAX_VALUE : GROUPS_SHOWN_MAX);
         ZoneId local = ZoneId.of(ScheduleText.zone(zone));
         proposal.notes().stream()
                 .filter(note -> !folded || DETAILS.stream().noneMatch(note::is))
@@ -247,12 +251,30 @@ final class SetupOptions {
         if (hasProposals(proposal)) {
             Messages.print("warning: the questions above are open; to give the proposed answers, run: "
                     + again(arguments, List.of(output.standardOutput() ? "" : "--force", "--accept-proposals")));
-        } else if (!proposal.questions().isEmpty()) {
+        } else if (proposal.proposedGroups().stream().anyMatch(GroupProposal::awaitsAcceptance)) {
+            Messages.print("warning: the servers of a proposed group may restart together; to add these groups, run: "
+                    + again(arguments, List.of(output.standardOutput() ? "" : "--force", "--accept-proposals")));
+        }
+        if (!hasProposals(proposal) && !proposal.questions().isEmpty()) {
             Messages.print("warning: the questions above are open; run init again with --force and their options");
         }
         Messages.print("machines: " + proposal.machines()
                 + (folded ? "" : "; these files also suit rehearse --next, stress and plan"));
         Messages.print((output.standardOutput() ? "" : "wrote " + name + "; ") + "next, run: " + command);
+    }
+
+    private static void printGroups(List<GroupProposal> groups, int most) {
+        if (groups.isEmpty()) {
+            return;
+        }
+        Messages.print("groups that take turns; choose with --accept-group NAME or --decline-group NAME");
+        Messages.printTable(groups.stream()
+                .limit(most)
+                .map(group -> "  " + MappingLines.oneLine(group.line()))
+                .toList());
+        if (groups.size() > most) {
+            Messages.print("--all lists %d more groups".formatted(groups.size() - most));
+        }
     }
 
     /// Whether one column seems to give the windows, but in words or codes that cannot be read.
@@ -389,7 +411,7 @@ final class SetupOptions {
 
     private SetupProposal propose(ColumnOption columns, Pace pace, boolean accepts, List<String> more) {
         VendorData vendor = LocalVendorData.current();
-        List<Source> sources = LocalFiles.sources(columns.files(files)).stream()
+        List<Source> sources = LocalFiles.sources(columns.files(files, null, groupAnswers)).stream()
                 .map(file -> file.with(more))
                 .toList();
         try {
@@ -403,7 +425,7 @@ final class SetupOptions {
                             approval,
                             answer(hotpatching),
                             pace,
-                            new ServiceAnswers(witnesses, rolesApart))
+                            new ServiceAnswers(witnesses, rolesApart, accepts))
                     .proposeOrDescribe(
                             sources,
                             new FleetSetup.Context(vendor, Instant.now(), name -> Optional.empty()),

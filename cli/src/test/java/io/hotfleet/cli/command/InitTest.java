@@ -3,13 +3,17 @@ package io.hotfleet.cli.command;
 import static io.hotfleet.cli.command.InProcess.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.cli.command.InProcess.Result;
 import io.hotfleet.report.section.Fold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,12 +45,53 @@ class InitTest {
 
         assertThat(written.exitCode()).isZero();
         assertThat(written.err()).noneMatch(line -> line.contains("question"));
+        assertThat(written.err())
+                .anyMatch(line -> line.endsWith("accepted group names.web: WEB01, WEB02 (similar names)"));
         assertThat(run("rehearse", file, table, "--next").out())
                 .contains("Hotpatching saves", "14 of 15 servers can be hotpatched");
         assertThat(stress.exitCode()).isOne();
         assertThat(stress.out()).contains("SQLCL01", "if esx01 fails", "move SQL03 to esx03");
         assertThat(run("plan", file, table, "--month=2027-01").out().replaceAll(" +", " "))
                 .contains("Test Wed 13 Jan 2027 3 3", "1 Sat 16 Jan 2027 5 5", "2 Sun 17 Jan 2027", "2027 7 7");
+    }
+
+    /// Most names are long series. Each pair shares a host, which a confirmed service would not survive.
+    @Test
+    void numberedServersOfALargeExportKeepTheirNightsAndPassTheStressTest() throws IOException {
+        StringBuilder export = new StringBuilder(
+                "VM,Powerstate,Template,DNS Name,Host,Cluster,OS according to the configuration file,OS according to the VMware Tools\n");
+        Map<String, Integer> series =
+                new TreeMap<>(Map.of("SRV%03d", 680, "APP%02d", 14, "WEB%02d", 2, "MAIL%02d", 2, "FS%02d", 2));
+        series.forEach((name, count) -> IntStream.rangeClosed(1, count)
+                .forEach(number -> export.append("%s,poweredOn,False,,esx%02d,Prod,%s,%3$s\n"
+                        .formatted(
+                                name.formatted(number),
+                                1 + (number - 1) / 2 % 20,
+                                "Microsoft Windows Server 2019 (64-bit)"))));
+        String table = Files.writeString(folder.resolve("vInfo.csv"), export).toString();
+        String with = folder.resolve("with.yaml").toString();
+        String without = folder.resolve("without.yaml").toString();
+        String window = "--window=Sat 22:00-04:00";
+
+        run("init", without, "--zone=UTC", window, "--hotpatching=no", "--from", table);
+        Result written =
+                run("init", with, "--zone=UTC", window, "--hotpatching=no", "--accept-proposals", "--from", table);
+
+        assertThat(String.join("\n", written.err()))
+                .contains("accepted group names.", "possible group names.srv:", "possible group names.app:");
+        assertThat(nights(with, table)).hasSize(700).isEqualTo(nights(without, table));
+        assertThat(run("stress", with, table, "--fail").exitCode()).isZero();
+    }
+
+    private static Map<String, String> nights(String file, String table) throws IOException {
+        Map<String, String> nights = new TreeMap<>();
+        new ObjectMapper()
+                .readTree(
+                        run("plan", file, table, "--month=2026-10", "--json=-").out())
+                .path("machines")
+                .forEach(entry -> nights.put(
+                        entry.path("name").asText(), entry.required("night").asText()));
+        return nights;
     }
 
     @Test

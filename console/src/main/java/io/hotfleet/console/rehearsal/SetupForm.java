@@ -4,6 +4,7 @@ import io.hotfleet.console.page.Address;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
@@ -16,7 +17,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.client.api.ClientMultipartForm;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
@@ -116,9 +116,18 @@ public final class SetupForm {
     @RestForm
     public List<String> witness = List.of();
 
-    /// The roles whose servers restart one at a time.
+    /// The names of the proposed groups that were shown.
     @RestForm
-    public List<String> keepApart = List.of();
+    public List<String> shownGroup = List.of();
+
+    /// Those of them that are selected.
+    @RestForm
+    public List<String> acceptGroup = List.of();
+
+    /// A group that was shown and is not selected is declined.
+    GroupAnswers groupAnswers() {
+        return GroupAnswers.declining(shownGroup).and(new GroupAnswers(acceptGroup, List.of()));
+    }
 
     ClientMultipartForm survey() {
         return reading().attribute("fleet", Objects.toString(fleet, ""), null);
@@ -138,7 +147,7 @@ public final class SetupForm {
             parts.attribute("columns", HotpatchAnswer.parse(enabled).choice(), null);
         }
         Address.names(test).forEach(entry -> parts.attribute("test", entry, null));
-        keepApart.forEach(role -> parts.attribute("keepApart", role, null));
+        ChoiceParts.add(parts, groupAnswers().choices());
         for (String cluster : surveyed.withoutWitness()) {
             String kind = witnessKind(cluster);
             String host = witnessHost(cluster);
@@ -154,14 +163,14 @@ public final class SetupForm {
         return parts;
     }
 
-    /// @param hotpatchChoices the answers for single servers
-    ClientMultipartForm apply(String name, SetupProposal proposal, List<String> hotpatchChoices, boolean dryRun) {
+    /// @param further the answers for single servers and proposed groups
+    ClientMultipartForm apply(String name, SetupProposal proposal, List<String> further, boolean dryRun) {
         ClientMultipartForm parts = proposed(proposal)
                 .attribute("fleet", name, null)
                 .attribute("prune", String.valueOf(prune), null)
                 .attribute("anyTime", String.valueOf(anyTime), null)
                 .attribute("dryRun", String.valueOf(dryRun), null);
-        ChoiceParts.add(parts, hotpatchChoices);
+        ChoiceParts.add(parts, further);
         keepEdits.forEach(id -> parts.attribute("keepEdits", id, null));
         return parts;
     }
@@ -206,14 +215,6 @@ public final class SetupForm {
                 .filter(next -> !next.contains("="))
                 .orElse("")
                 .strip();
-    }
-
-    /// The roles that restart together, or would without the user's answer.
-    public List<String> roles(SetupProposal answered) {
-        return Stream.concat(keepApart.stream(), answered.rolesTogether().stream())
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     public String chosenHotpatching() {
@@ -264,7 +265,7 @@ public final class SetupForm {
     /// The proposed answers are given, so that the page shows the table as the fleet would read it.
     private ClientMultipartForm reading() {
         List<String> choices = new ArrayList<>(choices());
-        if (!choices.isEmpty()) {
+        if (!choices.isEmpty() || !shownGroup.isEmpty()) {
             choices.add(TableChoices.OPTIONAL);
         }
         return uploads(ClientMultipartForm.create(), choices).attribute("acceptProposals", "true", null);

@@ -9,6 +9,7 @@ import io.hotfleet.console.policy.NewFleets;
 import io.hotfleet.console.session.Viewer;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.message.Message;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +118,7 @@ class SetupResource {
             SetupProposal answered,
             @Nullable ApplyPreview shown,
             NewServers newServers,
+            List<GroupChoice> groups,
             Rejection refused,
             boolean unconfirmed)
             implements TemplateInstance {}
@@ -142,7 +145,14 @@ class SetupResource {
             return page(new TableStep(upload, proposal.problemWords(), true));
         }
         if (!viewer.operates() && !step.equals(APPLY)) {
-            return page(new PreviewStep(upload, proposal, null, NewServers.NONE, Rejection.NONE, false));
+            return page(new PreviewStep(
+                    upload,
+                    proposal,
+                    null,
+                    NewServers.NONE,
+                    groupsOfNewFleet(upload, proposal),
+                    Rejection.NONE,
+                    false));
         }
         try {
             return previewOrApply(upload, proposal, step.equals(APPLY));
@@ -151,7 +161,14 @@ class SetupResource {
                 throw e;
             }
             // The answers need no fleet, and the screen has the field for another name.
-            return page(new PreviewStep(upload, proposal, null, NewServers.NONE, Rejection.of(e), false));
+            return page(new PreviewStep(
+                    upload,
+                    proposal,
+                    null,
+                    NewServers.NONE,
+                    groupsOfNewFleet(upload, proposal),
+                    Rejection.of(e),
+                    false));
         }
     }
 
@@ -166,20 +183,39 @@ class SetupResource {
         SetupForm form = upload.form();
         ApplyResult ofFiles = patch.apply(form.apply(upload.fleet(), proposal, List.of(), true));
         NewServers newServers = newServers(upload, ofFiles.unanswered(), applies);
+        List<GroupChoice> groups = upload.asks()
+                ? groupsOfNewFleet(upload, proposal)
+                : GroupChoice.of(
+                        ofFiles.proposedGroups().stream()
+                                .filter(GroupProposal::lacksAnswer)
+                                .toList(),
+                        form.groupAnswers(),
+                        !applies);
+        // The fleet file of a new fleet already has the answers about groups.
+        List<String> aboutGroups = upload.asks()
+                ? List.of()
+                : groups.stream().map(GroupChoice::choice).toList();
+        List<String> answers = Stream.concat(aboutGroups.stream(), newServers.choices().stream())
+                .toList();
+        ApplyResult withGroups =
+                aboutGroups.isEmpty() ? ofFiles : patch.apply(form.apply(upload.fleet(), proposal, aboutGroups, true));
         ApplyResult preview = newServers.choices().isEmpty()
-                ? ofFiles
-                : patch.apply(form.apply(upload.fleet(), proposal, newServers.choices(), true));
-        ApplyPreview shown = new ApplyPreview(preview, ofFiles.changes());
+                ? withGroups
+                : patch.apply(form.apply(upload.fleet(), proposal, answers, true));
+        ApplyPreview shown = new ApplyPreview(preview, withGroups.changes());
         if (!applies || !shown.isConfirmedBy(form.accepted)) {
-            return page(new PreviewStep(upload, proposal, shown, newServers, Rejection.NONE, applies));
+            return page(new PreviewStep(upload, proposal, shown, newServers, groups, Rejection.NONE, applies));
         }
-        ApplyResult applied =
-                newFleets.withGate(patch.apply(form.apply(upload.fleet(), proposal, newServers.choices(), false)));
+        ApplyResult applied = newFleets.withGate(patch.apply(form.apply(upload.fleet(), proposal, answers, false)));
         // New servers need agents, and perhaps still an answer about hotpatching.
         boolean needsSetup = applied.created()
                 || !applied.unanswered().isEmpty()
                 || (proposal.namedFleet() == null && applied.changes().stream().anyMatch(Change::addsMachines));
         return Address.seeOther(needsSetup ? "/fleets/{fleet}/setup" : "/fleets/{fleet}", applied.fleet());
+    }
+
+    private static List<GroupChoice> groupsOfNewFleet(Upload upload, SetupProposal proposal) {
+        return GroupChoice.of(proposal.proposedGroups(), upload.form().groupAnswers(), true);
     }
 
     /// The fleet's earlier answer is only ever preselected, and is not applied unless the user has seen it.

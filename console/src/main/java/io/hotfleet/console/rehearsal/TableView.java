@@ -14,7 +14,17 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record TableView(SetupProposal proposal, List<SheetView> sheets, List<QuestionView> questions) {
     private static final List<String> COMMON_MEANINGS = List.of(
-            "name", "product", "ring", "window", "cluster", "runsOn", "roles", "state", "environment", "neverTogether");
+            "name",
+            "product",
+            "ring",
+            "window",
+            "cluster",
+            "runsOn",
+            "roles",
+            "state",
+            "environment",
+            "application",
+            "neverTogether");
 
     /// @param id of its field
     public record QuestionView(String id, ColumnQuestion question) {

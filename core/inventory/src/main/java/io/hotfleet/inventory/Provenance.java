@@ -1,7 +1,9 @@
 package io.hotfleet.inventory;
 
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Target;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param inVSphere by machine name, for the machines of an RVTools export
 /// @param withoutUpdates the machines of tables and exports for which no file has a build or an update
 /// @param stated what a live fleet may take from the files
+/// @param proposedGroups with their answers; complete only in a reading for a live fleet
 @NullMarked
 public record Provenance(
         int machinesWithAssumptions,
@@ -21,9 +24,10 @@ public record Provenance(
         Map<String, Target> inAzure,
         Map<String, VSphereGuest> inVSphere,
         Set<String> withoutUpdates,
-        Stated stated) {
-    public static final Provenance NONE =
-            new Provenance(0, Map.of(), Map.of(), Map.of(), Set.of(), new Stated(true, Set.of(), Set.of(), Set.of()));
+        Stated stated,
+        List<GroupProposal> proposedGroups) {
+    public static final Provenance NONE = new Provenance(
+            0, Map.of(), Map.of(), Map.of(), Set.of(), new Stated(true, Set.of(), Set.of(), Set.of()), List.of());
 
     /// The sets name the clusters for which a file states that setting. The others have its default.
     ///

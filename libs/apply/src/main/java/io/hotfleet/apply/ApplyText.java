@@ -5,6 +5,7 @@ import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.FleetPause;
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.apply.NextUpdate;
 import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.diagnostic.Diagnostic;
@@ -21,6 +22,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApplyText {
 
     private static final int NAMES_SHOWN_MAX = 3;
+    private static final int GROUPS_SHOWN_MAX = 10;
 
     /// More updates than this are cut to the first `NEXT_SHOWN`.
     private static final int NEXT_MAX = 8;
@@ -97,6 +100,18 @@ public final class ApplyText {
         if (!result.rings().isEmpty()) {
             lines.add("\nRings:");
             result.rings().forEach(ring -> lines.add("  " + ring(ring)));
+        }
+        List<GroupProposal> open = result.proposedGroups().stream()
+                .filter(group -> group.lacksAnswer() || result.dryRun())
+                .sorted(Comparator.comparing(group -> !group.lacksAnswer()))
+                .toList();
+        if (!open.isEmpty()) {
+            lines.add(
+                    "\nThese servers may restart together. To answer, add --accept-group NAME or --decline-group NAME:");
+            open.stream().limit(GROUPS_SHOWN_MAX).forEach(group -> lines.add("  " + group.line()));
+            if (open.size() > GROUPS_SHOWN_MAX) {
+                lines.add("  and %d more, which --json lists".formatted(open.size() - GROUPS_SHOWN_MAX));
+            }
         }
         WarningDigest digest = WarningDigest.afterAlerts(result.warnings(), result.diagnostics());
         if (!warnings.isEmpty()) {

@@ -7,12 +7,14 @@ import io.hotfleet.assessment.InstallerWarnings;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.DeclarationResult;
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.message.SetupText;
@@ -74,6 +76,13 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
             throw new ProblemException(
                     ProblemType.FLEET_INVALID,
                     files.scenario().refusal().reason().toString());
+        }
+        List<String> choices = Source.choices(request.files());
+        if (!choices.contains(TableChoices.OPTIONAL)) {
+            GroupProposal.requireAccepted(
+                    GroupAnswers.among(choices),
+                    files.groups(),
+                    files.provenance().proposedGroups());
         }
         FleetApplier applier = of(files, request, caller, data, now);
         List<String> kept = applier.keptDespitePowerState(registry);
@@ -197,7 +206,15 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                 result.untestedClusters().size(),
                 result.rings(),
                 result.review(),
-                unanswered.stream().limit(ApplyResult.UNANSWERED_MAX).toList());
+                unanswered.stream().limit(ApplyResult.UNANSWERED_MAX).toList(),
+                groupsNotAdded(Set.copyOf(result.partnersKept())));
+    }
+
+    /// @param partnered the machines that only the live fleet knows to be in a group or cluster
+    private List<GroupProposal> groupsNotAdded(Set<String> partnered) {
+        return files.provenance().proposedGroups().stream()
+                .filter(group -> !group.wasAccepted() && !partnered.containsAll(group.machines()))
+                .toList();
     }
 
     /// Leaving out a row does not retire its machine, so it would go on being updated.

@@ -311,6 +311,7 @@ class ApplyWarningsTest {
                         0,
                         List.of(),
                         Review.NONE,
+                        List.of(),
                         List.of()));
     }
 }

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///     nodes
 /// @param unanswered the first [#UNANSWERED_MAX] machines that tables add or upgrade, and for which it is unknown
 ///     whether hotpatching is enabled
+/// @param proposedGroups those of the tables that are not added, because they are declined or have no answer
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ApplyResult(
         String fleet,
@@ -46,10 +47,12 @@ public record ApplyResult(
         int untestedClusters,
         List<RingMembers> rings,
         Review review,
-        List<String> unanswered) {
+        List<String> unanswered,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<GroupProposal> proposedGroups) {
     public static final int UNANSWERED_MAX = 5_000;
 
     public ApplyResult {
+        proposedGroups = Objects.requireNonNullElse(proposedGroups, List.of());
         unanswered = Objects.requireNonNullElse(unanswered, List.of());
         review = Objects.requireNonNullElse(review, Review.NONE);
     }

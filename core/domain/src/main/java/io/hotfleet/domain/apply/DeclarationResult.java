@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///     nodes
 /// @param reported the machines whose installed update the declaration leaves open, but the fleet knows
 /// @param windowsKept the machines of a partial declaration that keep a window which it omits
+/// @param partnersKept the declared machines that stay in a group or cluster which the declaration omits
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DeclarationResult(
         boolean created,
@@ -34,8 +35,10 @@ public record DeclarationResult(
         List<Diagnostic> ringWarnings,
         List<String> reported,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> windowsKept,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> partnersKept,
         Review review) {
     public DeclarationResult {
+        partnersKept = Objects.requireNonNullElse(partnersKept, List.of());
         review = Objects.requireNonNullElse(review, Review.NONE);
         windowsKept = Objects.requireNonNullElse(windowsKept, List.of());
     }
@@ -57,6 +60,7 @@ public record DeclarationResult(
                         .toList(),
                 reported,
                 windowsKept,
+                partnersKept,
                 review);
     }
 
@@ -79,6 +83,7 @@ public record DeclarationResult(
                 ringWarnings,
                 reported,
                 windowsKept,
+                partnersKept,
                 review);
     }
 
@@ -96,6 +101,7 @@ public record DeclarationResult(
                 ringWarnings,
                 reported,
                 windowsKept,
+                partnersKept,
                 made);
     }
 }

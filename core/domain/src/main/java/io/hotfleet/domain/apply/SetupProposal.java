@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// @param spellings by the name in `groups`, how the tables write a patch group, if that differs
 /// @param mapping how the tables were understood
 /// @param serversWithoutWindow the first of those that `withoutWindow` counts
+/// @param proposedGroups with their answers; empty without a fleet file
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SetupProposal(
         List<TableColumn> columns,
@@ -59,8 +61,10 @@ public record SetupProposal(
         @Nullable Message problemMessage,
         Map<String, String> spellings,
         TableMapping mapping,
-        List<String> serversWithoutWindow) {
+        List<String> serversWithoutWindow,
+        List<GroupProposal> proposedGroups) {
     public SetupProposal {
+        proposedGroups = Objects.requireNonNullElse(proposedGroups, List.of());
         mapping = Objects.requireNonNullElse(mapping, TableMapping.NONE);
         serversWithoutWindow = Objects.requireNonNullElse(serversWithoutWindow, List.of());
         withoutWitness = Objects.requireNonNullElse(withoutWitness, List.of());
@@ -114,6 +118,16 @@ public record SetupProposal(
                         + "|.*(手動|手动|除外|対象外|不更新|수동|제외).*"
                         + "|vendor|none|never|no|keine?|nie|nein|aucune?|jamais|nunca|skip|ignored?");
 
+        public static final Pattern TEST = Pattern.compile("(?<![a-z])(test|tst|dev(?!ice)|entw|lab(?![a-z])|sandbox)");
+        public static final Pattern TRIAL =
+                Pattern.compile("(?<![a-z])(qa|qs|uat|stag(ing|e$)|abnahme|(pre|non|vor).?prod)");
+
+        /// Whether the name of a patch group or an environment says that its servers do not serve production.
+        public static boolean namesTests(String name) {
+            String lower = name.toLowerCase(Locale.ROOT);
+            return TEST.matcher(lower).find() || TRIAL.matcher(lower).find();
+        }
+
         /// Whether its name says that its servers are not to be patched automatically.
         public boolean seemsExempt() {
             return EXEMPT.matcher(name).matches();
@@ -135,13 +149,5 @@ public record SetupProposal(
     /// The rows that must be corrected or left out.
     public List<Omission> doubts() {
         return omissions.stream().filter(one -> one.doubt() != null).toList();
-    }
-
-    /// The roles whose servers all restart at the same time.
-    public List<String> rolesTogether() {
-        return notes.stream()
-                .filter(note -> note.is(SetupText.ROLE_RESTARTS_TOGETHER))
-                .map(note -> note.arguments().getFirst().toString())
-                .toList();
     }
 }

@@ -1,8 +1,10 @@
 package io.hotfleet.domain.cluster;
 
 import io.hotfleet.windows.HostName;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The names of groups that belong to something else, such as `sql.Sales-DB` for "Sales DB" of `sql`. They are spelled
@@ -11,6 +13,13 @@ import org.jspecify.annotations.NullMarked;
 public final class GroupNames {
     /// The owner of the groups that keep the servers of a doubtful cluster apart. They are no known service.
     public static final String DOUBTFUL_CLUSTER = "doubtful-cluster";
+
+    /// The owners of the groups that tables propose, and of those that a column of partners states.
+    public static final String POOL = "pool";
+
+    public static final String APPLICATION = "app";
+    public static final String NAMES = "names";
+    public static final String PARTNERS = "partners";
 
     /// The group that keeps the controllers and the machines with doubtful names apart.
     public static final String NAMED_LIKE_CONTROLLERS = "named-like-controllers";
@@ -39,6 +48,14 @@ public final class GroupNames {
     /// Whether the group only keeps servers apart that may belong together, and so is no known service.
     public static boolean isPrecaution(String name) {
         return isOfDoubtfulCluster(name) || name.equals(NAMED_LIKE_CONTROLLERS);
+    }
+
+    /// Whether a table may make a group of this name whenever it is read.
+    public static boolean isOfTable(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        return lower.equals(NAMED_LIKE_CONTROLLERS)
+                || Stream.of(POOL, APPLICATION, NAMES, PARTNERS, DOUBTFUL_CLUSTER)
+                        .anyMatch(owner -> lower.startsWith(owner + "."));
     }
 
     /// With the characters in place of their codes.

@@ -80,7 +80,10 @@ public record ColumnQuestion(
                     case ORDER -> ColumnText.ASK_ORDER;
                     case STATE -> aboutStates();
                     case CLUSTER -> ColumnText.ASK_CLUSTER;
-                    case PARTNERS -> ColumnText.ASK_PARTNERS;
+                    case PARTNERS ->
+                        yes.contains(ColumnUse.POOL.of(headings.getFirst()))
+                                ? ColumnText.ASK_POOL
+                                : ColumnText.ASK_PARTNERS;
                     case HYPERVISOR -> ColumnText.ASK_HYPERVISOR;
                     case INSTANCE -> ColumnText.ASK_INSTANCE;
                     case SYSTEM -> ColumnText.ASK_SYSTEM;

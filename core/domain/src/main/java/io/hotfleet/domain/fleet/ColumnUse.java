@@ -34,6 +34,7 @@ public enum ColumnUse {
     IGNORE("ignore"),
     /// Tells test servers from production. Without patch groups, the set-up makes the rings from it.
     ENVIRONMENT("environment"),
+    /// Servers with the same application and role are proposed as a group.
     APPLICATION("application"),
     /// Servers that share one load, of which several can restart at a time.
     POOL("pool"),

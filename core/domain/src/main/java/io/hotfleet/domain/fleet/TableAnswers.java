@@ -137,7 +137,14 @@ public final class TableAnswers {
 
     /// Whether it gives a column a meaning, or switches one off.
     public static boolean isAboutColumn(String answer) {
-        return Stream.of(HEADER, VALUE, TableChoices.KEEP, TableChoices.LEAVE_OUT, "choices=")
+        return Stream.of(
+                        HEADER,
+                        VALUE,
+                        TableChoices.KEEP,
+                        TableChoices.LEAVE_OUT,
+                        GroupAnswers.ACCEPT,
+                        GroupAnswers.DECLINE,
+                        "choices=")
                 .noneMatch(answer::startsWith);
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param keep what [#AUTO] must not leave out, or an entry that [#isReading]
 /// @param values what cells mean, such as `OS: W2K19=Windows Server 2019`
 /// @param rings the first entry that matches a row decides its ring
+/// @param proposals absent until a proposed group is accepted or declined
 /// @param found absent if there is nothing to remember
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -28,6 +29,7 @@ public record TableChoices(
         List<String> keep,
         List<String> values,
         List<OtherRing> rings,
+        @Nullable GroupAnswers proposals,
         @Nullable TableFindings found) {
     public static final int ENTRIES_MAX = 5_000;
     /// The patch groups, sheets and cells which say that they get no updates, such as "Do not patch".
@@ -83,11 +85,12 @@ public record TableChoices(
         keep = Objects.requireNonNullElse(keep, List.of());
         values = Objects.requireNonNullElse(values, List.of());
         rings = Objects.requireNonNullElse(rings, List.of());
+        proposals = GroupAnswers.NONE.equals(proposals) ? null : proposals;
         found = TableFindings.NONE.equals(found) ? null : found;
     }
 
     public TableChoices(List<String> columns, List<String> leaveOut, List<String> keep, List<OtherRing> rings) {
-        this(columns, leaveOut, keep, List.of(), rings, null);
+        this(columns, leaveOut, keep, List.of(), rings, null, null);
     }
 
     /// Whether an entry of `keep` says how to read a table, and names no rows.
@@ -100,23 +103,32 @@ public record TableChoices(
         return KEEP + EXPORT + mapping.substring(mapping.indexOf('=') + 1).replaceAll("\\s+", " ");
     }
 
-    /// Whether the fleet is made from tables. An open question alone does not make it one.
+    /// Whether the fleet is made from tables. An open question or an answer about a group does not make it one.
     public static boolean areStated(@Nullable TableChoices tables) {
-        return tables != null
-                && (tables.found == null || !tables.with(TableFindings.NONE).equals(NONE));
+        if (tables == null) {
+            return false;
+        }
+        return tables.equals(NONE)
+                || !tables.with(TableFindings.NONE).with(GroupAnswers.NONE).equals(NONE);
     }
 
     public TableChoices with(TableFindings findings) {
-        return new TableChoices(columns, leaveOut, keep, values, rings, findings);
+        return new TableChoices(columns, leaveOut, keep, values, rings, proposals, findings);
+    }
+
+    public TableChoices with(GroupAnswers answers) {
+        return new TableChoices(columns, leaveOut, keep, values, rings, answers, found);
     }
 
     public TableChoices with(List<OtherRing> others) {
-        return new TableChoices(columns, leaveOut, keep, values, others, found);
+        return new TableChoices(columns, leaveOut, keep, values, others, proposals, found);
     }
 
     /// What is wrong with the choices of a request.
     public Optional<String> fault() {
-        if (Stream.of(columns, leaveOut, keep, values, rings).anyMatch(entries -> entries.size() > ENTRIES_MAX)) {
+        GroupAnswers answers = GroupAnswers.of(this);
+        if (Stream.of(columns, leaveOut, keep, values, rings, answers.accepted(), answers.declined())
+                .anyMatch(entries -> entries.size() > ENTRIES_MAX)) {
             return Optional.of("must have at most " + ENTRIES_MAX + " entries in each list");
         }
         if (!allMatch(columns, MAPPING) || !allMatch(leaveOut, ENTRY) || !allMatch(keep, ENTRY)) {
@@ -124,6 +136,9 @@ public record TableChoices(
         }
         if (!allMatch(values, TableAnswers.VALUE_FORM)) {
             return Optional.of("must list values as " + TableAnswers.VALUE_ACCEPTED);
+        }
+        if (!allMatch(answers.names(), GroupAnswers.NAME)) {
+            return Optional.of("must list under proposals only names such as names.web");
         }
         if (found != null && !found.hasAllFields()) {
             return Optional.of("must repeat found as it was returned, or omit it");
@@ -135,6 +150,7 @@ public record TableChoices(
 
     boolean sameAs(TableChoices other) {
         return rings.equals(other.rings)
+                && Objects.equals(proposals, other.proposals)
                 && TableFindings.of(this)
                         .forLiveFleet()
                         .equals(TableFindings.of(other).forLiveFleet())
@@ -176,6 +192,8 @@ public record TableChoices(
                         leaveOut.stream().map(entry -> "leaveOut " + entry),
                         keep.stream().map(entry -> "keep " + entry),
                         values.stream().map(entry -> "value " + entry),
+                        GroupAnswers.of(this).accepted().stream().map(group -> "accepted " + group),
+                        GroupAnswers.of(this).declined().stream().map(group -> "declined " + group),
                         rings.stream()
                                 .map(other -> (Objects.toString(other.group(), "") + " "
                                                         + Objects.toString(other.window(), ""))

@@ -57,6 +57,9 @@ public enum ColumnText implements MessageCode {
             "Should the servers of these clusters under {0} only restart one at a time, without counting as a failover cluster? The cells may as well name a hypervisor cluster or another group: {1}.",
             "Sollen die Server dieser Cluster unter {0} nur nacheinander neu starten, ohne als Failovercluster zu gelten? Die Zellen können ebenso einen Hypervisor-Cluster oder eine andere Gruppe nennen: {1}."),
     ASK_VALUES("Do the cells under {0} mean this: {1}?", "Bedeuten die Zellen unter {0} Folgendes: {1}?"),
+    ASK_POOL(
+            "Does the column {0} name the pools of a load balancer, of which half may restart at a time? It has {1}.",
+            "Nennt die Spalte {0} die Pools eines Lastenausgleichs, von denen jeweils die Hälfte neu starten darf? Sie enthält {1}."),
     ASK_DOMAIN(
             "Does the column {0} name the domains of the servers? It has {1}.",
             "Nennt die Spalte {0} die Domänen der Server? Sie enthält {1}."),

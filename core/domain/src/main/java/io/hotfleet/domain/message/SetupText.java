@@ -92,9 +92,16 @@ public enum SetupText implements MessageCode {
             "the machines of a cluster or group take turns, and the window is too short for all",
             "die Computer eines Clusters oder einer Gruppe nacheinander an der Reihe sind und das Wartungsfenster nicht für alle reicht"),
     NOT_PLANNED("No update can be planned ({0}): {1}", "Es kann kein Update geplant werden ({0}): {1}"),
-    ROLE_RESTARTS_TOGETHER(
-            "All servers with the role {0} restart at the same time. If one must stay up, keep them apart with a group (neverTogether): {1}",
-            "Alle Server mit der Rolle {0} starten gleichzeitig neu. Wenn einer verfügbar bleiben muss, trennen Sie sie mit einer Gruppe (neverTogether): {1}");
+    GROUP_OF_POOL("pool {0}", "Pool {0}"),
+    GROUP_OF_APPLICATION("application {0}, role {1}", "Anwendung {0}, Rolle {1}"),
+    GROUP_OF_NAMES("similar names", "ähnliche Namen"),
+    GROUP_OF_SERIES("a series of {0} names", "eine Reihe von {0} Namen"),
+    GROUP_COSTS_WINDOW(
+            "{0}, but taking turns costs a server its window",
+            "{0}, aber nacheinander verpasst ein Server sein Wartungsfenster"),
+    SIDE_WITHOUT_PARTNER(
+            "The roles of these servers suggest a partner, but the tables show none. Which server must stay up while each restarts? Put both into a cluster or a group (neverTogether): {0}",
+            "Die Rollen dieser Server deuten auf einen Partner hin, aber die Tabellen zeigen keinen. Welcher Server muss jeweils während des Neustarts verfügbar bleiben? Nehmen Sie beide in einen Cluster oder eine Gruppe (neverTogether) auf: {0}");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
     private final Wording wording;

@@ -25,6 +25,7 @@ class DeclarationResultTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 Review.NONE);
 
         assertThat(own.and(false, List.of(machines(Change.Action.EXTRA, "omitted", "retired")))

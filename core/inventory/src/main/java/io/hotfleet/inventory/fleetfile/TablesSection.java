@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.fleetfile;
 
 import io.hotfleet.domain.Names;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.TableFindings;
@@ -20,7 +21,8 @@ final class TablesSection {
     private TablesSection() {}
 
     static TableChoices read(Value value, InventoryFile inventory) {
-        Map<String, Value> fields = value.mapping(List.of("columns", "leaveOut", "keep", "values", "rings", "groups"))
+        Map<String, Value> fields = value.mapping(
+                        List.of("columns", "leaveOut", "keep", "values", "rings", "proposals", "groups"))
                 .fields();
         return new TableChoices(
                 texts(fields, "columns", TableChoices.MAPPING, "COLUMN=HEADING, such as \"ring=Patch group\""),
@@ -28,7 +30,20 @@ final class TablesSection {
                 texts(fields, "keep", TableChoices.ENTRY, TableChoices.ENTRY_ACCEPTED),
                 texts(fields, "values", TableAnswers.VALUE_FORM, TableAnswers.VALUE_ACCEPTED),
                 items(fields, "rings").map(item -> ring(item, inventory)).toList(),
+                proposals(fields),
                 new TableFindings(groups(fields), List.of(), List.of(), List.of()));
+    }
+
+    private static GroupAnswers proposals(Map<String, Value> fields) {
+        Value section = fields.get("proposals");
+        if (section == null) {
+            return GroupAnswers.NONE;
+        }
+        Map<String, Value> lists =
+                section.mapping(List.of("accepted", "declined")).fields();
+        return new GroupAnswers(
+                texts(lists, "accepted", GroupAnswers.NAME, GroupAnswers.NAME_ACCEPTED),
+                texts(lists, "declined", GroupAnswers.NAME, GroupAnswers.NAME_ACCEPTED));
     }
 
     private static Map<String, List<String>> groups(Map<String, Value> fields) {

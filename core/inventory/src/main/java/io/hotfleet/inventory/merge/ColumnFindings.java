@@ -2,11 +2,13 @@ package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.VSphereGuest;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,6 +60,8 @@ public final class ColumnFindings {
 
     final Map<String, VSphereGuest> vSphereGuests = new LinkedHashMap<>();
 
+    private final Map<ColumnUse, Map<String, String>> labels = new EnumMap<>(ColumnUse.class);
+
     private @Nullable FleetInvalid unreadSchedule;
     private boolean onlyWithoutWindow;
 
@@ -80,11 +84,21 @@ public final class ColumnFindings {
 
     /// @param label empty if the machines only name each other
     public void partners(String label, boolean cluster, Set<String> machines) {
-        String name = GroupNames.of("partners", label.isEmpty() ? String.join("_", machines) : label);
+        String name = GroupNames.of(GroupNames.PARTNERS, label.isEmpty() ? String.join("_", machines) : label);
         groups.computeIfAbsent(name, unused -> new TreeSet<>()).addAll(machines);
         if (cluster && HostName.isValid(label)) {
             clusters.put(name, label);
         }
+    }
+
+    /// @param use such as the application
+    public void label(ColumnUse use, String machine, String label) {
+        labels.computeIfAbsent(use, unused -> new HashMap<>()).put(machine, label);
+    }
+
+    /// By machine.
+    Map<String, String> labels(ColumnUse use) {
+        return labels.getOrDefault(use, Map.of());
     }
 
     public void doubtfulCluster(String cluster, String machine) {

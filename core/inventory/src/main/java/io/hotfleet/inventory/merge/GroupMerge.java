@@ -6,6 +6,7 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MachineGroup.Kind;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.Location;
@@ -118,6 +119,14 @@ final class GroupMerge {
     /// Without the groups that have lost all but one machine to exclusions.
     List<MachineGroup> toList() {
         return groups.values().stream().filter(MachineGroup::hasEnoughMachines).toList();
+    }
+
+    /// Drops the groups that the user has declined, unless a file lists them.
+    void decline(GroupAnswers answers) {
+        groups.entrySet()
+                .removeIf(entry -> entry.getValue().kind() == Kind.GENERAL
+                        && answers.declines(entry.getKey())
+                        && !limited.containsKey(entry.getKey()));
     }
 
     /// Names that differ only in punctuation, such as "A+B" and "A&B", are numbered.

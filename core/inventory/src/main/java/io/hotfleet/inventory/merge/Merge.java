@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
@@ -10,6 +11,7 @@ import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.FailureGate;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
@@ -65,6 +67,9 @@ public final class Merge {
     private final TableSelection selection;
     private final TableChoices tables;
 
+    /// Whether the reading lists the proposals that have no answer, which only the set-up and `apply` show.
+    private boolean proposes;
+
     /// @param unread every file that could not be read
     /// @param tables how the tables were read
     public Merge(List<InventoryFile> files, List<Unread> unread, ReadOptions options, TableChoices tables) {
@@ -104,6 +109,7 @@ public final class Merge {
     public Fleet fleet(Function<String, Policy> live, boolean prunes) {
         boolean remembers =
                 !tables.equals(TableChoices.NONE) && !selection.given().contains(TableChoices.ONLY);
+        proposes = !selection.given().contains(TableChoices.ONLY);
         DeclaredPolicy stated = remembers ? statedPolicy().with(PolicySetting.TABLES, tables) : statedPolicy();
         return fleet(strict, stated, live.apply(name(files)), prunes);
     }
@@ -161,6 +167,7 @@ public final class Merge {
                 gate == null ? live.hasAutoGate() : gate.isAuto(),
                 selection.isOfSetup() && showsGroups);
         groupMerge.requireLimits();
+        groupMerge.decline(GroupAnswers.of(tables));
         List<MachineGroup> groups = groupMerge.toList();
         ClusterRisks.ofAvailabilityGroups(clusters, groups).ifPresent(conflicts::add);
         Doubts.of(described).forEach(conflicts::add);
@@ -173,22 +180,32 @@ public final class Merge {
         FailureDomains domains = new FailureDomains(files, lookup, clusterMerge, hosts, conflicts);
         domains.add(placed, hosts);
         hosts.misspelt(described).forEach(conflicts::add);
-        StatedServices services = new StatedServices(described, clusters, groups);
-        services.unknown(Objects.requireNonNullElse(stated.allowOutages(), List.of()))
-                .forEach(conflicts::add);
-        files.forEach(file -> askAboutPlacements(file, services));
         EventMerge events = new EventMerge(files, this::machineOfEvent, clusterMerge, domains, conflicts);
         Scenario scenario = events.scenario().orElse(null);
         files.forEach(file -> conflicts.addAll(file.notes));
         RingMerge rings = new RingMerge(files, described, tables, live, prunes, conflicts::add);
         Map<String, String> patchGroups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         DeclaredPolicy policy = rings.policy(windows.stated(), lookup, clusterMerge::name, patchGroups);
+        if (!domains.placements().isEmpty()) {
+            policy = policy.with(PolicySetting.PLACEMENTS, domains.placements());
+        }
+        GroupProposals candidates = new GroupProposals(files, described, lookup, GroupAnswers.of(tables));
+        List<GroupProposal> proposals =
+                files.stream().anyMatch(file -> !file.isFleetFile()) && (proposes || candidates.mayAddGroups())
+                        ? candidates.among(groups, policy.appliedTo(live, DeclaredPolicy.NONE), patchGroups)
+                        : List.of();
+        proposals.stream()
+                .filter(GroupProposal::wasAccepted)
+                .map(GroupProposal::group)
+                .forEach(groupMerge::add);
+        groups = groupMerge.toList();
+        StatedServices services = new StatedServices(described, clusters, groups);
+        services.unknown(Objects.requireNonNullElse(stated.allowOutages(), List.of()))
+                .forEach(conflicts::add);
+        files.forEach(file -> askAboutPlacements(file, services));
         if (!selection.given().contains(TableChoices.ONLY)) {
             policy = new FindingsMerge(files, described, lookup, tables, live, prunes, conflicts::add)
                     .added(policy, patchGroups);
-        }
-        if (!domains.placements().isEmpty()) {
-            policy = policy.with(PolicySetting.PLACEMENTS, domains.placements());
         }
         if (strict) {
             windows.requireBesideUnreadHours(described, lookup, policy.appliedTo(live, DeclaredPolicy.NONE));
@@ -205,7 +222,7 @@ public final class Merge {
                 conflicts.toList(),
                 List.copyOf(inputs),
                 unjudged.beside(machines.keySet()),
-                provenance.provenance(clusterMerge.stated),
+                provenance.provenance(clusterMerge.stated, proposals),
                 scenario));
     }
 

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Gate;
@@ -77,7 +78,7 @@ final class ProvenanceTally {
         });
     }
 
-    Provenance provenance(Provenance.Stated stated) {
+    Provenance provenance(Provenance.Stated stated, List<GroupProposal> proposals) {
         Map<Fact, Integer> byFact = new EnumMap<>(Fact.class);
         int machines = 0;
         for (Map.Entry<Origin, Integer> group : machinesByOrigin.entrySet()) {
@@ -85,7 +86,7 @@ final class ProvenanceTally {
             assumed.forEach(fact -> byFact.merge(fact, group.getValue(), Integer::sum));
             machines += assumed.isEmpty() ? 0 : group.getValue();
         }
-        return new Provenance(machines, byFact, inAzure, inVSphere, withoutUpdates, stated);
+        return new Provenance(machines, byFact, inAzure, inVSphere, withoutUpdates, stated, proposals);
     }
 
     /// Only facts that one of the machine's gates reads are counted.

@@ -13,6 +13,7 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
@@ -55,6 +56,7 @@ public final class TableSelection {
     private final List<String> rings;
     private final List<String> leaveOut;
     private final List<String> keep;
+    private final GroupAnswers proposals;
 
     /// The answers about other meanings than keeping and leaving out, by the [Names#key] of their cell.
     private final Map<String, String> values = new TreeMap<>();
@@ -94,6 +96,10 @@ public final class TableSelection {
                 entries(given, LEAVE_OUT),
                 Stream.concat(entries(given, KEEP).stream(), displacedTables(given, remembered).stream())
                         .toList());
+        // A fleet file that was written before an operator removed a group must not bring it back.
+        this.proposals = GroupAnswers.of(remembered)
+                .and(GroupAnswers.declining(GroupAnswers.of(live.tables()).declined()))
+                .and(GroupAnswers.among(given));
         this.machinesByStem =
                 entries(leaveOut, TableChoices.MACHINE).stream().collect(Collectors.groupingBy(HostName::stem));
     }
@@ -145,6 +151,8 @@ public final class TableSelection {
                                 LEAVE_OUT,
                                 KEEP,
                                 VALUE,
+                                GroupAnswers.ACCEPT,
+                                GroupAnswers.DECLINE,
                                 OPTIONAL,
                                 ONLY,
                                 HotpatchAnswer.YES.choice(),
@@ -163,6 +171,11 @@ public final class TableSelection {
         if (entries(choices, VALUE).size() > TableChoices.ENTRIES_MAX) {
             throw new InvalidInput("/columns", "explains more than " + TableChoices.ENTRIES_MAX + " values");
         }
+        List<String> groups = GroupAnswers.among(choices).names();
+        if (groups.size() > TableChoices.ENTRIES_MAX) {
+            throw new InvalidInput("/columns", "accepts or declines more than " + TableChoices.ENTRIES_MAX + " groups");
+        }
+        requireForm(groups, GroupAnswers.NAME, GroupAnswers.NAME_ACCEPTED);
         requireForm(entries, TableChoices.ENTRY, TableChoices.ENTRY_ACCEPTED);
         requireForm(entries(choices, VALUE), TableAnswers.VALUE_FORM, TableAnswers.VALUE_ACCEPTED);
     }
@@ -203,6 +216,7 @@ public final class TableSelection {
                         .toList(),
                 List.copyOf(values.values()),
                 remembered.rings(),
+                proposals,
                 null);
     }
 

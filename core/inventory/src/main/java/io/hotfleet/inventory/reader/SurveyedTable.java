@@ -172,6 +172,8 @@ public final class SurveyedTable {
         }
         return choices.description(heading)
                 .map(use -> new Meaning(use.label(), Origin.USER))
+                .or(() -> Optional.of(new Meaning(ColumnUse.APPLICATION.label(), Origin.KNOWN))
+                        .filter(unused -> choices.hasApplications(heading) && !isMapped(index)))
                 .orElseGet(() -> readAs(index));
     }
 

@@ -4,6 +4,7 @@ import static io.hotfleet.inventory.setup.FleetText.fields;
 
 import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Freeze;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.HealthCheck;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -112,6 +113,8 @@ final class PolicyText {
                         tables.values(),
                         "rings",
                         written(tables.rings()),
+                        "proposals",
+                        tables.proposals() == null ? null : written(tables.proposals()),
                         "groups",
                         TableFindings.of(tables).groups().entrySet().stream()
                                 .map(group -> fields("name", group.getKey(), "machines", group.getValue()))
@@ -119,6 +122,11 @@ final class PolicyText {
                 lists.values().removeIf(List.of()::equals);
                 // An empty section would be omitted.
                 yield lists.isEmpty() ? fields("leaveOut", List.of()) : lists;
+            }
+            case GroupAnswers answers -> {
+                Map<String, Object> lists = fields("accepted", answers.accepted(), "declined", answers.declined());
+                lists.values().removeIf(List.of()::equals);
+                yield lists;
             }
             case TableChoices.OtherRing other ->
                 fields("group", other.group(), "window", other.window(), "ring", other.ring());

@@ -338,6 +338,20 @@ public final class ColumnChoices {
                 .findFirst();
     }
 
+    /// The same, or else the application or environment that the heading names, unless the user has decided otherwise.
+    /// Neither changes a restart without a further answer.
+    public Optional<ColumnUse> descriptionOrOwnName(String heading) {
+        return description(heading).or(() -> Stream.of(ColumnUse.APPLICATION, ColumnUse.ENVIRONMENT)
+                .filter(use -> use.label().equals(Headings.key(heading)) && !uses.containsKey(use))
+                .filter(unused -> !overrides(heading) && !names(heading))
+                .findFirst());
+    }
+
+    /// Whether the column is read as the servers' applications.
+    public boolean hasApplications(String heading) {
+        return descriptionOrOwnName(heading).equals(Optional.of(ColumnUse.APPLICATION));
+    }
+
     private boolean has(ColumnUse use, String heading) {
         return uses.containsKey(use) && uses.get(use).stream().anyMatch(chosen -> same(chosen, heading));
     }

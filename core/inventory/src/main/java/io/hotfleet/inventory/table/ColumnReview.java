@@ -13,6 +13,7 @@ import io.hotfleet.domain.fleet.ZoneNames;
 import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.table.Column.Other;
 import io.hotfleet.inventory.table.PartnerCells.Partners;
@@ -56,6 +57,7 @@ final class ColumnReview {
             ColumnUse.WITNESS,
             ColumnUse.CLUSTER_NOTES,
             ColumnUse.PARTNER_NOTES);
+    private static final double POOLED_SHARE_MAX = 0.5;
     private static final int REMARKS_MAX = 30;
     private static final int HEADING_CHARS_MAX = 1_000;
 
@@ -74,6 +76,7 @@ final class ColumnReview {
     private final RowOmissions omissions;
     private final Map<List<?>, GroupWindow> slots = new HashMap<>();
     private final PartnerCells partners;
+    private final ServiceCells services;
     private final ScheduleQuestion schedule;
     private final RestartOrder order;
     private final List<PlacementColumn> placements;
@@ -92,6 +95,7 @@ final class ColumnReview {
         this.omissions = new RowOmissions(layout, choices, inventory);
         Set<Integer> ofTool = ToolColumns.in(layout.header());
         this.partners = new PartnerCells(inventory::machineNames);
+        this.services = new ServiceCells(layout.header(), choices, inventory.columns());
         this.schedule = new ScheduleQuestion(
                 layout, Stream.concat(read.stream(), ofTool.stream()).toList(), choices, inventory);
         this.placements = PlacementColumn.in(layout, choices);
@@ -101,7 +105,9 @@ final class ColumnReview {
         for (int index = 0; index < layout.header().size(); index++) {
             String heading = layout.header().get(index);
             Optional<ColumnUse> use = choices.takeUse(heading);
-            boolean needsAll = use.filter(NEEDING_ALL_ROWS::contains).isPresent() || PartnerCells.isHeaded(heading);
+            boolean needsAll = use.filter(NEEDING_ALL_ROWS::contains).isPresent()
+                    || PartnerCells.isHeaded(heading)
+                    || mayNamePools(heading);
             ColumnCells column = new ColumnCells(index, heading, read.contains(index), needsAll);
             boolean mayBeDoubtful = (!column.isRead() && !ofTool.contains(index))
                     || isStatusOfTool(column)
@@ -131,6 +137,7 @@ final class ColumnReview {
         for (ColumnCells column : columns) {
             column.add(line, machine, slot);
         }
+        services.row(machine, line);
         for (PlacementColumn placement : placements) {
             placement.row(machine, line);
         }
@@ -330,8 +337,11 @@ final class ColumnReview {
                     ? key.equals("cluster") && GuestClusters.isOfHosts(layout.sample(), choices)
                     : Column.BY_HEADING.containsKey(key);
             boolean declined = PartnerCells.isHeaded(column.heading()) && (choices.isOff(Other.CLUSTER) || skipped);
-            if (!declined && !column.isHeaded(HeadingWords.OF_PLACES)) {
-                candidates.put(column, hasLabels(column) ? partners.ofLabels(column) : partners.ofText(column));
+            boolean answered = choices.description(column.heading()).equals(Optional.of(ColumnUse.POOL));
+            if (!declined && !answered && !column.isHeaded(HeadingWords.OF_PLACES)) {
+                candidates.put(
+                        column,
+                        hasLabels(column) || namesPools(column) ? partners.ofLabels(column) : partners.ofText(column));
             }
         }
         candidates.values().removeIf(List::isEmpty);
@@ -385,6 +395,9 @@ final class ColumnReview {
 
     private ColumnQuestion aboutPartners(ColumnCells column, List<Partners> found, boolean wholeColumn) {
         String example = ColumnCells.listed(found.stream().map(Partners::toString), "; ");
+        if (namesPools(column)) {
+            return column.question(Topic.PARTNERS, example, ColumnUse.POOL.label(), true);
+        }
         if (hasLabels(column)) {
             boolean mayBeMapped = !ofObjects && layout.index(Other.CLUSTER) < 0;
             Optional<ColumnQuestion> doubtful = mayBeMapped ? GuestClusters.aboutUnmapped(column) : Optional.empty();
@@ -442,6 +455,19 @@ final class ColumnReview {
         return column.values().stream()
                 .filter(isNotes(column) ? Remarks::relates : PartnerCells::isLabel)
                 .filter(cell -> !partnered.containsAll(column.machines(cell)));
+    }
+
+    private static boolean mayNamePools(String heading) {
+        String key = Headings.key(heading);
+        return key.equals(ColumnUse.POOL.label())
+                || (key.endsWith(ColumnUse.POOL.label()) && PartnerCells.isHeaded(heading));
+    }
+
+    /// Hypervisors have pools too, but those contain nearly every server.
+    private static boolean namesPools(ColumnCells column) {
+        return mayNamePools(column.heading())
+                && (PartnerCells.isHeaded(column.heading()) || column.share(cell -> true) <= POOLED_SHARE_MAX)
+                && !column.any(cell -> Boolean.TRUE.equals(ValueSpellings.flag(cell)));
     }
 
     private static boolean hasLabels(ColumnCells column) {

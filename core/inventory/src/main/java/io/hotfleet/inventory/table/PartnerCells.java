@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 /// Finds the servers that back each other up: in a column of labels such as "HA pair", or in free text.
 
-final class PartnerCells {
+public final class PartnerCells {
     private static final Pattern HEADING = HeadingWords.beginning(
             ".*cluster fail.?over availability.?(group|set) high.?avail always.?on load.?balanc redundan hochverf anti.?affin"
                     + " ha$ ag$ dag$ nlb$ lb$ vip$ wsfc pair paar farm .*partner peer buddy");
@@ -92,7 +92,7 @@ final class PartnerCells {
                         > 1;
     }
 
-    static boolean isSide(String cell) {
+    public static boolean isSide(String cell) {
         return cell.length() <= SIDE_CHARS_MAX
                 && Character.isLetter(cell.charAt(0))
                 && SIDES.contains(Headings.key(cell));

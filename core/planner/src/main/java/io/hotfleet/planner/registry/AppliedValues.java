@@ -1,8 +1,10 @@
 package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.cluster.GroupLimits;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.planner.topology.Roster;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -87,6 +89,10 @@ public record AppliedValues(Map<String, Integer> checksums) {
 
     /// Checksums are stored, so a ring without `pilot` has the text that it had before that field existed.
     private static String text(Object value) {
+        if (value instanceof TableChoices tables) {
+            // No file reverts a declined group, so that edit can be no conflict.
+            return tables.with(GroupAnswers.NONE).toString();
+        }
         return value instanceof Map<?, ?> map
                 ? new TreeMap<Object, Object>(map).toString()
                 : value.toString().replace(", pilot=null]", "]");

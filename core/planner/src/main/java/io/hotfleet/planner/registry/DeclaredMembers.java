@@ -7,6 +7,7 @@ import io.hotfleet.domain.apply.Changes;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.ClusteredRole;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableChoices;
@@ -51,10 +52,11 @@ final class DeclaredMembers {
     final Set<String> undeclared = new TreeSet<>();
 
     final Set<String> undeclaredClusters = new TreeSet<>();
-    /// See [DeclarationResult], also for `windowsKept`.
+    /// See [DeclarationResult], also for `windowsKept` and `partnersKept`.
     final List<String> reported = new ArrayList<>();
 
     final List<String> windowsKept = new ArrayList<>();
+    final Set<String> partnersKept = new TreeSet<>();
 
     private final FleetDeclaration declared;
     private final Roster live;
@@ -64,12 +66,14 @@ final class DeclaredMembers {
     private final Changes changes;
     private final NamedSchedules schedules;
     private final RingWindows ringWindows;
+    private final GroupAnswers earlierAnswers;
     /// Whether a stored window stays although it equals its ring's, so that an export changes nothing.
     private final boolean keepsOwnWindows;
 
     DeclaredMembers(FleetDeclaration declared, FleetModel fleet, Roster live, Membership membership, Changes changes) {
         Policy before = fleet.plan().definition().policy();
         this.topology = fleet.topology();
+        this.earlierAnswers = GroupAnswers.of(before.tables());
         this.statedClusters =
                 declared.clusters().keySet().stream().map(StatedCluster::name).collect(Collectors.toSet());
         this.declared = declared;
@@ -122,7 +126,7 @@ final class DeclaredMembers {
         Action action = declared.prunes() ? Action.REMOVE : Action.EXTRA;
         undeclared.forEach(name -> changes.add(Subject.MACHINE, action, name));
         undeclaredClusters.forEach(name -> changes.add(Subject.CLUSTER, action, name));
-        compareGroups(action);
+        compareGroups();
     }
 
     private void compareCluster(StatedCluster stated, long minute) {
@@ -184,6 +188,7 @@ final class DeclaredMembers {
             if (!declared.isPartial() || statedClusters.contains(listing.name())) {
                 changes.compare(Subject.MACHINE, Action.KEEP, name, "cluster", listing.name(), null);
             }
+            partnersKept.add(name);
             spec = asNodeOf(listing, spec);
             undeclaredClusters.remove(listing.name());
         }
@@ -348,7 +353,7 @@ final class DeclaredMembers {
 
     /// A machine that stays in the fleet although the declaration omits it still gets updates, so it stays in its
     /// groups. An export may show only a part of a group.
-    private void compareGroups(Action ifOmitted) {
+    private void compareGroups() {
         Set<String> omitted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         omitted.addAll(undeclared);
         // A file cannot name a member that has left the fleet, or has yet to join it.
@@ -380,12 +385,19 @@ final class DeclaredMembers {
         left.keySet()
                 .removeIf(name ->
                         declared.keeps(AppliedValues.MEMBERS, name) || declared.keeps(AppliedValues.LIMITS, name));
-        for (String name : declared.isPartial() ? Set.<String>of() : left.keySet()) {
-            changes.add(Subject.GROUP, ifOmitted, name);
-            if (declared.prunes()) {
-                membership.removeGroup(name);
+        GroupAnswers answers = GroupAnswers.of(membership.definition().policy().tables());
+        left.forEach((name, group) -> {
+            boolean declined = answers.declines(name) && !earlierAnswers.declines(name);
+            if (declined || (!declared.isPartial() && declared.prunes())) {
+                changes.add(Subject.GROUP, Action.REMOVE, name);
+                membership.dropGroup(name);
+                return;
             }
-        }
+            if (!declared.isPartial()) {
+                changes.add(Subject.GROUP, Action.EXTRA, name);
+            }
+            group.machines().stream().filter(known::contains).forEach(partnersKept::add);
+        });
     }
 
     private void compareGroup(MachineGroup before, MachineGroup after) {

@@ -154,6 +154,7 @@ public final class FleetDifference {
                 rings.warnings(),
                 members.reported,
                 members.windowsKept,
+                List.copyOf(members.partnersKept),
                 Review.NONE);
     }
 

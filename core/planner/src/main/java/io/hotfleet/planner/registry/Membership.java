@@ -1,8 +1,12 @@
 package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.planner.action.Wakeups;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.intake.StatedUpdate;
@@ -22,6 +26,7 @@ import io.hotfleet.planner.topology.ReportedHardware;
 import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.planner.topology.StatedCluster;
 import io.hotfleet.windows.MachineRole;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +50,7 @@ public final class Membership {
     private final Map<String, RegisteredCluster> clusters = new HashMap<>();
     private final Map<String, Optional<String>> refusals = new HashMap<>();
     private final Map<MaintenanceWindow, String> windows = new HashMap<>();
+    private final List<String> declinedGroups = new ArrayList<>();
     private boolean reconfigured;
 
     /// @param clusters the registered ones that the changes concern
@@ -216,7 +222,17 @@ public final class Membership {
         edit.groups.add(group);
     }
 
+    /// An operator's removal. If a table has made the group, the fleet remembers it as declined, so that the next table
+    /// does not bring it back.
     public void removeGroup(String name) {
+        dropGroup(name);
+        if (GroupNames.isOfTable(name)) {
+            declinedGroups.add(name);
+        }
+    }
+
+    /// Removes a group because a declaration lacks it.
+    void dropGroup(String name) {
         reconfigured = true;
         edit.removedGroups.add(name);
     }
@@ -225,6 +241,11 @@ public final class Membership {
     public void save(MemberStore store, RestraintStore restraints) {
         if (reconfigured || !edit.newClusters.isEmpty() || !edit.newMachines.isEmpty()) {
             write(store);
+        }
+        TableChoices tables = definition.policy().tables();
+        if (tables != null && !declinedGroups.isEmpty()) {
+            GroupAnswers answers = GroupAnswers.of(tables).and(GroupAnswers.declining(declinedGroups));
+            store.define(definition.with(definition.policy().with(PolicySetting.TABLES, tables.with(answers))));
         }
         if (reconfigured && definition.live()) {
             new Wakeups(restraints, extent.clock() - 1).fleetChanged();

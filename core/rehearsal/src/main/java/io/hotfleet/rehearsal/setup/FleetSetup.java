@@ -8,6 +8,7 @@ import io.hotfleet.assessment.PatchLevels;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.ShellCommand;
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
@@ -20,6 +21,7 @@ import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.FailureGate;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.NamePatterns;
 import io.hotfleet.domain.fleet.Pace;
@@ -27,6 +29,7 @@ import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.ScheduleText;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.Message;
@@ -40,6 +43,7 @@ import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.merge.ControllerNames;
+import io.hotfleet.inventory.merge.RoleSides;
 import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.inventory.table.ColumnChoices;
@@ -50,6 +54,7 @@ import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -134,15 +139,21 @@ public record FleetSetup(
 
     /// The fleet file, and the fleet that it makes of the tables.
     private record Written(
-            ScheduledRings.Draft draft,
-            String text,
-            Fleet fleet,
-            List<Message> notes,
-            List<Diagnostic> alerts,
-            int delayed,
-            List<PatchNight> nights) {
+            ScheduledRings.Draft draft, String text, Fleet fleet, List<Message> notes, Optional<ScheduleCheck> check) {
+        List<Diagnostic> alerts() {
+            return check.map(ScheduleCheck::alerts).orElse(List.of());
+        }
+
+        int delayed() {
+            return check.map(ScheduleCheck::delayedByRings).orElse(0);
+        }
+
+        List<PatchNight> nights() {
+            return check.map(ScheduleCheck::nights).orElse(List.of());
+        }
+
         int losing() {
-            return alerts.stream()
+            return alerts().stream()
                     .filter(alert -> alert.code() == DiagnosticCode.RINGS_LOSE_RELEASES)
                     .mapToInt(alert -> alert.machines().size())
                     .sum();
@@ -221,6 +232,21 @@ public record FleetSetup(
         Written written = tables == null || scheduled == null || zone == null || problem != null
                 ? null
                 : best(scheduled::drafts, scheduled, tables, reading, context);
+        if (written != null && !Source.choices(files).contains(TableChoices.OPTIONAL)) {
+            GroupProposal.requireAccepted(
+                    GroupAnswers.among(Source.choices(files)),
+                    written.fleet().groups(),
+                    written.fleet().provenance().proposedGroups());
+        }
+        List<GroupProposal> proposedGroups = written == null ? List.of() : proposedGroups(written, context);
+        List<String> accepting = proposedGroups.stream()
+                .filter(group -> services.acceptsGroups() && group.awaitsAcceptance())
+                .map(group -> GroupAnswers.ACCEPT + group.name())
+                .toList();
+        if (!Source.choices(files).containsAll(accepting)) {
+            // A new service can raise the question about hosts, and its turns can need other rings.
+            return propose(files.stream().map(file -> file.with(accepting)).toList(), context, accepts, guesses);
+        }
         List<PaceOption> options = List.of();
         if (written != null && tables != null && scheduled != null && pace != null) {
             List<ScheduledRings.Draft> forPrompt = scheduled.promptDrafts();
@@ -275,7 +301,8 @@ public record FleetSetup(
                 reading.mapping(tables, guesses),
                 scheduled == null
                         ? List.of()
-                        : scheduled.withoutWindow().stream().limit(NAMES_MAX).toList());
+                        : scheduled.withoutWindow().stream().limit(NAMES_MAX).toList(),
+                proposedGroups);
     }
 
     private static long hotpatchingUnknown(Fleet tables) {
@@ -368,19 +395,42 @@ public record FleetSetup(
         if (!namedLikeControllers(result).isEmpty()) {
             notes.add(SetupText.NAMED_LIKE_CONTROLLERS.of(ChangeWords.names(namedLikeControllers(result))));
         }
+        if (!withoutPartner(result).isEmpty()) {
+            notes.add(SetupText.SIDE_WITHOUT_PARTNER.of(ChangeWords.names(withoutPartner(result))));
+        }
         if (result.machines().size() > PLANNED_MACHINES_MAX) {
             notes.add(SetupText.SCHEDULE_NOT_COMPARED.of(PLANNED_MACHINES_MAX));
-            return new Written(draft, text, result, notes, List.of(), 0, List.of());
+            return new Written(draft, text, result, notes, Optional.empty());
         }
-        Fleet planned = result;
-        ScheduleCheck check = context.plans()
-                .run(outOfTime -> new ScheduleCheck(planned, context.month(), context.vendor(), outOfTime))
-                .orElse(null);
-        if (check == null) {
-            return new Written(draft, text, result, notes, List.of(), 0, List.of());
+        Optional<ScheduleCheck> check = planned(result, context);
+        check.ifPresent(found -> notes.addAll(found.notes()));
+        return new Written(draft, text, result, notes, check);
+    }
+
+    private static Optional<ScheduleCheck> planned(Fleet fleet, Context context) {
+        return context.plans().run(outOfTime -> new ScheduleCheck(fleet, context.month(), context.vendor(), outOfTime));
+    }
+
+    /// While stronger proposals are about to be accepted, similar names are left for the plan that has those.
+    private List<GroupProposal> proposedGroups(Written written, Context context) {
+        List<GroupProposal> found = written.fleet().provenance().proposedGroups();
+        if (services.acceptsGroups() && found.stream().anyMatch(GroupProposal::awaitsAcceptance)) {
+            return found;
         }
-        notes.addAll(check.notes());
-        return new Written(draft, text, result, notes, check.alerts(), check.delayedByRings(), check.nights());
+        return written.check().isEmpty()
+                ? found
+                : SimilarNames.judged(written.fleet(), trial -> planned(trial, context));
+    }
+
+    /// The servers whose role names a side, and that nothing keeps or would keep apart from another.
+    private static List<String> withoutPartner(Fleet fleet) {
+        Set<String> partnered = new HashSet<>(fleet.related());
+        fleet.provenance().proposedGroups().forEach(group -> partnered.addAll(group.machines()));
+        return fleet.machines().stream()
+                .filter(machine -> machine.cluster() == null && !partnered.contains(machine.name()))
+                .filter(machine -> !ScheduledRings.isController(machine) && RoleSides.hasOne(machine))
+                .map(Machine::name)
+                .toList();
     }
 
     private static Set<String> serversIn(Fleet fleet, IntPredicate rings) {

@@ -21,9 +21,6 @@ import java.util.stream.IntStream;
 final class PatchGroups {
     static final int GROUPS_MAX = 20;
     private static final int RING_NAME_CHARS_MAX = 40;
-    private static final Pattern TEST = Pattern.compile("(?<![a-z])(test|tst|dev(?!ice)|entw|lab(?![a-z])|sandbox)");
-    private static final Pattern TRIAL =
-            Pattern.compile("(?<![a-z])(qa|qs|uat|stag(ing|e$)|abnahme|(pre|non|vor).?prod)");
     private static final Pattern PILOT = Pattern.compile("pilot|canary|early");
     private static final Pattern CRITICAL = Pattern.compile("(?<![a-z]|non.|nicht.)(critical|kritisch)");
     private static final Pattern PRODUCTION_WORD = Pattern.compile(
@@ -119,7 +116,7 @@ final class PatchGroups {
             return PRODUCTION + 2;
         }
         String name = group.toLowerCase(Locale.ROOT);
-        List<Pattern> early = List.of(TEST, TRIAL, PILOT);
+        List<Pattern> early = List.of(PatchGroup.TEST, PatchGroup.TRIAL, PILOT);
         return IntStream.range(0, early.size())
                 .filter(rank -> early.get(rank).matcher(name).find())
                 .findFirst()

@@ -30,13 +30,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /// Has the engine plan a month in which every server restarts, and compares that plan with the servers' windows.
 final class ScheduleCheck {
-    private static final int NOTES_OF_A_KIND_MAX = 10;
     private static final int MINUTES_A_DAY = 1_440;
 
     /// @param first the opening of the first window after Patch Tuesday
@@ -50,6 +48,9 @@ final class ScheduleCheck {
     private final Set<String> grouped;
     /// By ring, the minute at which it has finished and soaked.
     private final long[] soaked;
+
+    /// By server, the opening of the last window that the plan uses for it.
+    private final Map<String, Long> openings = new HashMap<>();
 
     private final Map<Delay, List<String>> delays = new LinkedHashMap<>();
 
@@ -102,6 +103,7 @@ final class ScheduleCheck {
     private void compare(Entry entry, MaintenanceWindow window) {
         long first = RingLayout.usable(window, release).start();
         long planned = window.at(start(entry)).start();
+        openings.merge(entry.name(), planned, Math::max);
         if (planned <= first) {
             return;
         }
@@ -134,6 +136,14 @@ final class ScheduleCheck {
                 .sum();
     }
 
+    /// The servers that get a later window than in another plan, or none.
+    Set<String> laterThanIn(ScheduleCheck other) {
+        return other.openings.entrySet().stream()
+                .filter(before -> openings.getOrDefault(before.getKey(), Long.MAX_VALUE) > before.getValue())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
     /// The warning of a policy that loses releases.
     List<Diagnostic> alerts() {
         return plan.diagnostics().stream().filter(Diagnostic::comesFirst).toList();
@@ -161,29 +171,7 @@ final class ScheduleCheck {
         if (notes.isEmpty()) {
             notes.add(SetupText.SCHEDULE_KEPT.of(Minutes.instant(release)));
         }
-        notes.addAll(rolesThatRestartTogether());
         return notes;
-    }
-
-    /// A test server that is up does not serve production, so the pilots do not count.
-    private List<Message> rolesThatRestartTogether() {
-        Map<String, List<Entry>> byRole = new TreeMap<>();
-        plan.timed().stream()
-                .filter(entry -> !policy.isTestRing(ring(entry)))
-                .forEach(entry -> machine(entry).facts().roles().forEach(role -> byRole.computeIfAbsent(
-                                role, unused -> new ArrayList<>())
-                        .add(entry)));
-        return byRole.entrySet().stream()
-                .filter(role -> role.getValue().size() > 1
-                        && role.getValue().stream()
-                                .allMatch(entry ->
-                                        end(entry) > start(role.getValue().getLast())))
-                .limit(NOTES_OF_A_KIND_MAX)
-                .map(role -> SetupText.ROLE_RESTARTS_TOGETHER.of(
-                        role.getKey(),
-                        ChangeWords.names(
-                                role.getValue().stream().map(Entry::name).toList())))
-                .toList();
     }
 
     /// A change of the clocks must not turn a week into "6 d 23 h".

@@ -3,7 +3,9 @@ package io.hotfleet.rehearsal.setup;
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.cluster.ControllerDomains;
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.NamePatterns;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -59,6 +61,9 @@ final class ScheduledRings {
     private final Policy base;
     private final Set<String> controllers;
     private final ControllerDomains domains;
+    /// Those that a pool or an application proves. Similar names must fit into the rings as they are.
+    private final List<MachineGroup> farms;
+
     private final RingLayout layout;
     private final List<Machine> machines;
     /// The machines of each patch group, with the test groups first.
@@ -75,6 +80,10 @@ final class ScheduledRings {
         this.base = base;
         this.controllers = Set.copyOf(controllers);
         this.domains = tables.controllerDomains();
+        this.farms = tables.provenance().proposedGroups().stream()
+                .filter(group -> group.wasAccepted() && group.preselected())
+                .map(GroupProposal::group)
+                .toList();
         this.layout = new RingLayout(month);
         this.machines = tables.machines();
         Map<String, String> groupOf = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -406,17 +415,30 @@ final class ScheduledRings {
                             .map(Machine::name)
                             .filter(controllers::contains)
                             .count();
+                    int turns = Math.max(apart, turnsOfFarms(same));
                     return new Slot(
                             group,
                             Objects.requireNonNullElse(same.getFirst().window(), ofRing)
                                     .resolve(),
                             same.stream().map(Machine::name).toList(),
-                            Math.max(nodes, apart),
-                            Math.max(nodes - 1, apart > 1 ? 1 : 0),
+                            Math.max(nodes, turns),
+                            Math.max(nodes - 1, turns > 1 ? 1 : 0),
                             same.equals(sorted.getFirst()),
                             followsRing(same));
                 })
                 .toList();
+    }
+
+    /// One member goes first, and the others follow as many at a time as the limits allow.
+    private int turnsOfFarms(List<Machine> servers) {
+        Set<String> names = servers.stream().map(Machine::name).collect(Collectors.toSet());
+        int most = 0;
+        for (MachineGroup farm : farms) {
+            int members = (int) farm.machines().stream().filter(names::contains).count();
+            int atOnce = Math.max(1, farm.limits().spare(farm.machines().size()));
+            most = Math.max(most, members == 0 ? 0 : 1 + Math.ceilDiv(members - 1, atOnce));
+        }
+        return most;
     }
 
     private static boolean followsRing(List<Machine> servers) {

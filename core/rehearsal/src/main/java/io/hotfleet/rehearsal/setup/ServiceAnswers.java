@@ -20,9 +20,14 @@ import java.util.TreeMap;
 ///
 /// @param witnesses each such as `sql=cloud` or `sql=\\fs-01\witness`
 /// @param rolesApart the roles whose servers restart one at a time
-public record ServiceAnswers(List<String> witnesses, List<String> rolesApart) {
+/// @param acceptsGroups whether the preselected proposals of groups are accepted
+public record ServiceAnswers(List<String> witnesses, List<String> rolesApart, boolean acceptsGroups) {
 
     public static final ServiceAnswers NONE = new ServiceAnswers(List.of(), List.of());
+
+    public ServiceAnswers(List<String> witnesses, List<String> rolesApart) {
+        this(witnesses, rolesApart, false);
+    }
 
     /// The clusters whose witness no file states.
     static List<String> withoutWitness(Fleet fleet) {

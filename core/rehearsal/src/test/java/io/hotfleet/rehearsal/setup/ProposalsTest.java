@@ -228,12 +228,12 @@ class ProposalsTest {
                 "Name,OS,Role,Cluster,Patch group\nt1,Win2019,,,Test\nn1,Win2019,,sql,Prod\nn2,Win2019,,sql,Prod\nw1,Win2019,Web shop,,Prod\nw2,Win2019,Web shop,,Prod";
         SetupProposal open = Setups.accepting(ANSWERS, Setups.source("servers.csv", table));
         SetupProposal answered =
-                Setups.propose(answers(new ServiceAnswers(List.of("SQL=file-share:t1"), open.rolesTogether())), table);
+                Setups.propose(answers(new ServiceAnswers(List.of("SQL=file-share:t1"), List.of("Web shop"))), table);
 
         assertThat(open.withoutWitness()).containsExactly("sql");
-        assertThat(open.rolesTogether()).hasSize(1);
+        assertThat(open.proposedGroups()).hasSize(1);
         assertThat(answered.withoutWitness()).isEmpty();
-        assertThat(answered.rolesTogether()).isEmpty();
+        assertThat(answered.proposedGroups()).isEmpty();
         assertThat(Setups.fleet(answered, table).related()).containsExactlyInAnyOrder("t1", "w1", "w2");
         for (String wrong : List.of("sql", "sql=tape", "other=cloud", "sql=file-share:n1")) {
             assertThatThrownBy(() -> Setups.propose(answers(new ServiceAnswers(List.of(wrong), List.of())), table))

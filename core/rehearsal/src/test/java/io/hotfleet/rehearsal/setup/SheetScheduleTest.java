@@ -166,22 +166,6 @@ class SheetScheduleTest {
     }
 
     @Test
-    void roleThatRestartsTogetherIsNamed() {
-        assertThat(notes("""
-                        Server,OS,Role,Patch group,Window
-                        t1,Windows Server 2019 Standard,erp,Test,Wed 10:00-12:00
-                        erp1,Windows Server 2019 Standard,erp,Prod,Sat 22:00-04:00
-                        erp2,Windows Server 2025 Standard,erp,Prod,Sat 22:00-04:00
-                        web1,Windows Server 2019 Standard,iis,Prod,Sat 22:00-04:00
-                        web2,Windows Server 2019 Standard,iis,Late,Sun 22:00-04:00
-                        """))
-                .filteredOn(note -> note.contains("restart at the same time"))
-                .singleElement()
-                .asString()
-                .contains("erp1, erp2");
-    }
-
-    @Test
     void serverWithoutAWindowFollowsItsGroup() {
         String table = sheet("t1,Test,Wed 10:00-12:00\np1,Prod,Sat 22:00-04:00\np2,Prod,\n");
 

@@ -127,6 +127,7 @@ class SetupResource {
             description =
                     "The fields are the options of `hotfleet init --from`. Without `zone`, the response only describes the tables, as the live fleet `fleet` would read them if it exists. Nothing is changed.")
     public SetupProposal propose(@BeanParam SetupForm form) {
+        boolean accepts = ApplyRequest.flag("acceptProposals", form.acceptProposals);
         FleetSetup setup = new FleetSetup(
                 Objects.toString(ApplyRequest.given(form.fleet), "my-fleet"),
                 ApplyRequest.given(form.zone),
@@ -141,7 +142,7 @@ class SetupResource {
                 Optional.ofNullable(ApplyRequest.given(form.pace))
                         .map(Pace::parse)
                         .orElse(null),
-                new ServiceAnswers(form.witness, form.keepApart));
+                new ServiceAnswers(form.witness, form.keepApart, accepts));
         VendorData shipped = VendorFiles.shipped();
         VendorData data = new VendorData(fleets.catalogue(), shipped.pricePlans(), shipped.images());
         List<Source> files = FleetFiles.sources(form.files, form.columns);
@@ -150,7 +151,6 @@ class SetupResource {
                 clock.instant(),
                 named -> setup.zone() == null ? livePolicy(form, named, files) : Optional.empty(),
                 new SetupPlans(() -> plans.deadline(caller.hasLeft())));
-        boolean accepts = ApplyRequest.flag("acceptProposals", form.acceptProposals);
         return inMemory.take(
                 WAIT_MAX, () -> FleetFiles.reading(() -> setup.propose(files, context, question -> accepts)));
     }

@@ -50,7 +50,7 @@ class GettingStartedTest {
             assertThat(result.exitCode())
                     .as("%s: %s", List.of(arguments), result.err())
                     .isZero();
-            return result.out();
+            return result.out() + "\n" + String.join("\n", result.err());
         });
     }
 }

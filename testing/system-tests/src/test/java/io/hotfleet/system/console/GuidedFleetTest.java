@@ -155,12 +155,14 @@ class GuidedFleetTest {
                         .lines())
                 .noneMatch(line -> line.matches(".*--[a-z].*"));
         assertThat(page.innerText(".nights")).doesNotContain("Wave-2");
-        page.check("[name=keepApart][value=api]");
+        Locator group = page.locator("#proposed-groups label:has-text('AZ-API01') input");
+        assertThat(group.isChecked()).as("preselected").isTrue();
+        group.uncheck();
         SetupSteps.awaitStep(page);
         Stream.of("table", "preview").forEach(next -> step(page, next));
-        assertThat(page.isChecked("[name=keepApart][value=api]"))
-                .as("after going back")
-                .isTrue();
+        assertThat(group.isChecked()).as("after going back").isFalse();
+        group.check();
+        SetupSteps.awaitStep(page);
         assertThat(visitor.barriers(page, "corp-preview")).isEmpty();
         step(page, "apply");
         page.waitForURL("**/fleets/corp/setup");

@@ -1,0 +1,137 @@
+package io.hotfleet.inventory.merge;
+
+import io.hotfleet.domain.Product;
+import io.hotfleet.domain.apply.GroupProposal;
+import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
+import io.hotfleet.domain.cluster.GroupNames;
+import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.GroupAnswers;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.ring.RingUnit;
+import io.hotfleet.inventory.FleetRings;
+import io.hotfleet.inventory.Machine;
+import io.hotfleet.windows.HostName;
+import io.hotfleet.windows.MachineRole;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/// Proposes groups among the production servers of the tables that no other rule keeps apart: those that are no hosts,
+/// controllers, or members of a cluster or group.
+///
+/// A pilot that serves production counts as production, so only the name of a server's patch group, ring or environment
+/// makes it a test server.
+@NullMarked
+record GroupProposals(List<InventoryFile> files, List<Machine> machines, MachineLookup lookup, GroupAnswers answers) {
+
+    /// Whether the fleet has groups that only the proposals can supply.
+    boolean mayAddGroups() {
+        return !answers.accepted().isEmpty()
+                || files.stream()
+                        .anyMatch(file -> !file.columns.labels(ColumnUse.POOL).isEmpty());
+    }
+
+    /// Those with an answer come first, because a fleet can remember only so many.
+    ///
+    /// @param policy with the rings and the placements that the machines will have
+    /// @param patchGroups by machine; empty or absent if its ring has the group's name
+    List<GroupProposal> among(List<MachineGroup> groups, Policy policy, Map<String, String> patchGroups) {
+        // An exported fleet file lists the accepted groups too, and the table beside it may add members to them.
+        Set<String> grouped = groups.stream()
+                .filter(group -> !answers.accepts(group.name()) && !group.name().startsWith(GroupNames.POOL + "."))
+                .flatMap(group -> group.machines().stream())
+                .collect(Collectors.toSet());
+        Set<String> hosts = policy.allPlacements().stream()
+                .map(Placement::host)
+                .filter(Objects::nonNull)
+                .map(HostName::label)
+                .collect(Collectors.toSet());
+        Set<String> testServers = testServers(policy, patchGroups);
+        Map<String, String> pools = labels(ColumnUse.POOL);
+        Map<String, String> applications = labels(ColumnUse.APPLICATION);
+        // A column may spell a domain otherwise than DNS does, so the two are not mixed.
+        Map<String, String> domains = byMachine(columns -> columns.likelyDomains);
+        domains.putAll(byMachine(columns -> columns.domains));
+        List<GroupCandidates.Server> servers = new ArrayList<>();
+        for (Machine machine : machines) {
+            String name = machine.name();
+            boolean excluded =
+                    grouped.contains(name) || testServers.contains(name) || hosts.contains(HostName.label(name));
+            if (!excluded && isOrdinaryServer(machine) && !lookup.isOnlyInFleetFiles(name)) {
+                servers.add(new GroupCandidates.Server(
+                        name,
+                        domains.isEmpty() ? lookup.domain(name) : domains.getOrDefault(name, ""),
+                        pools.getOrDefault(name, ""),
+                        applications.getOrDefault(name, ""),
+                        machine.facts().roles().stream()
+                                .map(RoleSides::without)
+                                .distinct()
+                                .sorted()
+                                .toList(),
+                        RoleSides.hasOne(machine)));
+            }
+        }
+        List<GroupProposal> all = new GroupCandidates(servers, answers).toList();
+        long answered = all.stream().filter(one -> !one.lacksAnswer()).count();
+        return all.stream()
+                .sorted(Comparator.comparing(GroupProposal::lacksAnswer))
+                .limit(Math.max(answered, TableChoices.ENTRIES_MAX))
+                .sorted(Comparator.comparing(GroupProposal::evidence)
+                        .thenComparing(GroupProposal::name, String.CASE_INSENSITIVE_ORDER))
+                .toList();
+    }
+
+    private static boolean isOrdinaryServer(Machine machine) {
+        return machine.cluster() == null
+                && !Product.isClient(machine.facts().product())
+                && !machine.facts().roles().contains(MachineRole.DOMAIN_CONTROLLER)
+                && !machine.facts().roles().contains(MachineRole.HYPER_V);
+    }
+
+    private Set<String> testServers(Policy policy, Map<String, String> patchGroups) {
+        Map<String, Boolean> judged = new HashMap<>();
+        Predicate<String> isTest = word -> judged.computeIfAbsent(word, PatchGroup::namesTests);
+        Map<String, String> environments = labels(ColumnUse.ENVIRONMENT);
+        FleetRings rings = new FleetRings(
+                machines,
+                policy.with(PolicySetting.ORDER, List.of()),
+                FleetRings.DEFAULT_SEED,
+                machine -> RingUnit.Takes.UNKNOWN);
+        Set<String> found = new HashSet<>();
+        for (int i = 0; i < machines.size(); i++) {
+            String name = machines.get(i).name();
+            String group = patchGroups.getOrDefault(name, "");
+            // A production server may be patched with the test servers, so its environment decides first.
+            String word = environments.getOrDefault(name, group.isEmpty() ? policy.ringName(rings.stated(i)) : group);
+            if (isTest.test(word)) {
+                found.add(name);
+            }
+        }
+        return found;
+    }
+
+    private Map<String, String> labels(ColumnUse use) {
+        return byMachine(columns -> columns.labels(use));
+    }
+
+    /// By the fleet's name of the machine. A later file wins.
+    private Map<String, String> byMachine(Function<ColumnFindings, Map<String, String>> cells) {
+        Map<String, String> found = new HashMap<>();
+        files.forEach(file -> cells.apply(file.columns)
+                .forEach((name, cell) -> lookup.find(name).forEach(machine -> found.put(machine, cell))));
+        return found;
+    }
+}

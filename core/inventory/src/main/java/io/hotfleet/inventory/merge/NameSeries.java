@@ -1,0 +1,65 @@
+package io.hotfleet.inventory.merge;
+
+import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/// Finds the names that differ only in a last number or letter. A name belongs to the first of these that it shares
+/// with another:
+///
+/// 1. a last letter, if A and B both occur: `SQL1A` goes with `SQL1B`, not with `SQL2A`;
+/// 2. its last number: `WEB01P` goes with `WEB02P`, not with `WEB01T`;
+/// 3. any last letter after a digit or a separator, as in `FS-N` and `FS-S`. `FILE` and `FILM` are no series.
+@NullMarked
+final class NameSeries {
+    private static final Pattern LAST_NUMBER = Pattern.compile("(.*?)[0-9]+([^0-9]*)");
+    private static final Pattern LONE_LETTER = Pattern.compile("(.*[0-9_-])[a-z]");
+    private static final Pattern SEPARATORS = Pattern.compile("^[_-]+|[_-]+$");
+
+    private final Set<String> labels = new HashSet<>();
+    private final Map<String, Integer> sizes = new HashMap<>();
+
+    NameSeries(List<String> names) {
+        names.forEach(name -> labels.add(HostName.label(name)));
+        labels.forEach(label -> stems(label).stream().distinct().forEach(stem -> sizes.merge(stem, 1, Integer::sum)));
+    }
+
+    /// What the names of the machine's series have in common, in lower case; empty if it belongs to none.
+    String stem(String name) {
+        return stems(HostName.label(name)).stream()
+                .filter(stem -> sizes.getOrDefault(stem, 0) > 1)
+                .findFirst()
+                .orElse("");
+    }
+
+    private List<String> stems(String label) {
+        List<String> stems = new ArrayList<>();
+        String withoutLast = label.substring(0, label.length() - 1);
+        boolean lettered = Character.isLetter(label.charAt(label.length() - 1))
+                && labels.contains(withoutLast + "a")
+                && labels.contains(withoutLast + "b");
+        if (lettered) {
+            stems.add(trimmed(withoutLast));
+        }
+        Matcher numbered = LAST_NUMBER.matcher(label);
+        if (numbered.matches()) {
+            stems.add(trimmed(trimmed(numbered.group(1)) + "_" + trimmed(numbered.group(2))));
+        }
+        if (LONE_LETTER.matcher(label).matches()) {
+            stems.add(trimmed(withoutLast));
+        }
+        stems.removeIf(String::isEmpty);
+        return stems;
+    }
+
+    private static String trimmed(String part) {
+        return SEPARATORS.matcher(part).replaceAll("");
+    }
+}
