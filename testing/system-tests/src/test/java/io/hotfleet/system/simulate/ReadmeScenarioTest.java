@@ -24,17 +24,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ReadmeScenarioTest {
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
-    private final List<String> block = CommandBlock.SCENARIO.lines();
+    private final List<String> block = CommandBlock.SCENARIO_VERDICT.lines();
 
     /// The README ends with an ellipsis where the manual continues.
     private final List<String> verdict = Stream.of(
-                    block.subList(1, block.size() - 1), List.of(""), CommandBlock.SCENARIO_FIGURES.lines())
+                    block.subList(0, block.size() - 1), List.of(""), CommandBlock.SCENARIO_FIGURES.lines())
             .flatMap(List::stream)
             .toList();
 
     @Test
     void theCommandPrintsTheVerdict() {
-        String file = Page.words(block.getFirst()).getLast();
+        String file = Page.words(CommandBlock.SCENARIO.lines(1).getFirst()).getLast();
 
         Cli.Result result = Simulation.run(Cli.ROOT.resolve(file));
 

@@ -7,7 +7,8 @@ import java.util.List;
 /// The code blocks of the [Page]s that [Tutorial] cannot run, because they need a shell, packages or a cluster. The
 /// tests that provide these take their commands from here.
 public enum CommandBlock {
-    SCENARIO(Page.README, "$ ./hotfleet simulate "),
+    SCENARIO(Page.README, "./hotfleet simulate "),
+    SCENARIO_VERDICT(Page.README, "Scenario two-months"),
     SCENARIO_FIGURES(Page.SCENARIOS, "Figures"),
     SCENARIO_OVER_REST(Page.README, "curl "),
     CLONE_AND_INSTALL(Page.INSTALL, "git clone "),
