@@ -10,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The commands of the README and of the tutorials that need no stack. `ApplyTest` runs the first rollout, and
 /// `CommandBlock` lists the remaining commands.
@@ -41,6 +43,12 @@ class GettingStartedTest {
         follow("docs/rehearse.md");
 
         assertThat(folder.resolve("report.html")).content().contains("Forecast");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bad-update", "clusters", "hosts", "pace", "rings", "rules", "stress"})
+    void aPageAboutRulesShowsWhatItsExamplePrints(String page) throws IOException {
+        assertThat(follow("docs/" + page + ".md")).isNotEmpty();
     }
 
     private List<String> follow(String page) throws IOException {
