@@ -46,7 +46,7 @@ class GettingStartedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bad-update", "clusters", "hosts", "pace", "rings", "rules", "stress"})
+    @ValueSource(strings = {"bad-update", "clusters", "deadlines", "hosts", "pace", "rings", "rules", "stress", "undo"})
     void aPageAboutRulesShowsWhatItsExamplePrints(String page) throws IOException {
         assertThat(follow("docs/" + page + ".md")).isNotEmpty();
     }
