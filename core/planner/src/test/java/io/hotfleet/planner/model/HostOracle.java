@@ -167,7 +167,7 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
         }
         List<Server> own = estate.downWith(machine);
         for (Server harmed : estate.servers) {
-            if (!harmed.isHarmed || !harmed.has.equals(machine.job.update())) {
+            if (!harmed.isHarmed || !harmed.isPatched() || !harmed.has.equals(machine.job.update())) {
                 continue;
             }
             List<Server> theirs = estate.downWith(harmed);
