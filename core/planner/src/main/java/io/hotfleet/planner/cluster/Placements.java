@@ -137,16 +137,13 @@ public final class Placements {
         return hostsOf(machine).stream().anyMatch(Placements::isListedAsRunning);
     }
 
-    /// Whether it is stopped on one host, and only hosts that are stopped themselves still list it as running.
+    /// Whether only nested hosts that are stopped themselves still list it as running.
     public boolean runsOnlyOnStoppedHosts(int machine) {
-        List<Guest> reported = hostsOf(machine).stream()
-                .filter(guest -> guest.report() != null)
-                .toList();
-        return reported.stream().anyMatch(guest -> !isListedAsRunning(guest))
-                && reported.stream().anyMatch(Placements::isListedAsRunning)
-                && reported.stream()
+        return isReportedRunning(machine)
+                && hostsOf(machine).stream()
                         .filter(Placements::isListedAsRunning)
-                        .allMatch(guest -> isReportedStopped(guest.host().machine()));
+                        .map(guest -> guest.host().machine())
+                        .allMatch(host -> isReportedStopped(host) || runsOnlyOnStoppedHosts(host));
     }
 
     private static boolean isListedAsRunning(Guest guest) {

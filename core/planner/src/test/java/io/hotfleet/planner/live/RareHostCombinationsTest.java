@@ -182,4 +182,21 @@ class RareHostCombinationsTest extends HostStory {
         assertThat(problems(ProblemKind.BLOCKED)).isEmpty();
         assertThat(command("c-1").action()).isEqualTo(Command.Action.UNINSTALL);
     }
+
+    @Test
+    void aGuestWithoutHeartbeatsIsOffWhileItsNestedHostIsStopped() {
+        heartbeatSeconds = null;
+        createHosts();
+        servers("nested", 1);
+        listsVms("hv-1", stopped("nested-1"));
+        lists("nested-1", "dc-1");
+        lists("hv-2", "dc-2");
+        hold("hv-1");
+        settle();
+        assertThat(open()).isEmpty();
+
+        lists("hv-1", "nested-1");
+        settle();
+        assertThat(open()).containsExactly(SECOND_HOST);
+    }
 }
