@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # sourced by .ci/run, which defines quietly, once, omit, skip and the paths of the local tools
 # Finds or installs the tools of the tests. Once its variable is set, a test that cannot use its tool fails.
 
-# Packages of conda-forge. Chromium, Prometheus and zsh have the versions of the machine's distribution.
+# Packages of conda-forge. Chromium, HAProxy, Prometheus and zsh have the versions of the machine's distribution.
 readonly -A CONDA_VERSIONS=(
   [actionlint]=1.7.12
   [kubernetes-client]=1.34.3

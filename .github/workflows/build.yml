@@ -29,7 +29,7 @@ jobs:
         with: {go-version: stable, cache: false}
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      - run: sudo apt-get update -q && sudo apt-get install -q -y --no-install-recommends zsh prometheus prometheus-alertmanager
+      - run: sudo apt-get update -q && sudo apt-get install -q -y --no-install-recommends zsh prometheus prometheus-alertmanager haproxy
       - run: .ci/run --strict ${{ matrix.stages }}
       - if: failure()
         uses: actions/upload-artifact@v4
