@@ -75,6 +75,13 @@ public final class Placements {
         return guests;
     }
 
+    /// The machines that have a guest, a list or a declared placement. One may appear several times.
+    public Stream<Integer> hosts() {
+        return Stream.of(byHost.keySet(), vmsOfHost.keySet(), domainsOfHost.keySet())
+                .flatMap(Set::stream)
+                .filter(host -> host != 0);
+    }
+
     /// The same without some guests on their hosts.
     public Placements without(Predicate<Guest> hasLeft) {
         List<Domain> kept = new ArrayList<>();

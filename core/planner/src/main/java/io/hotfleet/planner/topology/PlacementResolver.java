@@ -27,7 +27,7 @@ final class PlacementResolver {
     private final Set<Integer> clustered;
     private final List<Guest> guests = new ArrayList<>();
     private final List<Placements.Domain> domains = new ArrayList<>();
-    private final Map<Integer, Set<Integer>> hostsOf = new HashMap<>();
+    private final Map<Integer, List<Integer>> hostsOf = new HashMap<>();
 
     /// @param clusters their units by name, ignoring case
     /// @param clustered the machines whose declared or claimed cluster has another node
@@ -59,7 +59,8 @@ final class PlacementResolver {
     void add(Place guest, Place host, boolean mayMigrate, @Nullable ReportedVm report) {
         if (!runsOn(host.machine(), guest.machine())) {
             guests.add(new Guest(guest, host, !mayMigrate || !clustered.contains(host.machine()), report));
-            hostsOf.computeIfAbsent(guest.machine(), absent -> new HashSet<>()).add(host.machine());
+            hostsOf.computeIfAbsent(guest.machine(), absent -> new ArrayList<>(1))
+                    .add(host.machine());
         }
     }
 
@@ -73,6 +74,9 @@ final class PlacementResolver {
         Set<Guest> staying = guests.stream()
                 .filter(guest -> guest.stays() && guest.report() == null)
                 .collect(Collectors.toSet());
+        if (staying.isEmpty()) {
+            return List.copyOf(guests);
+        }
         return guests.stream()
                 .map(guest -> {
                     Guest pinned = new Guest(guest.place(), guest.host(), true, guest.report());
@@ -83,10 +87,13 @@ final class PlacementResolver {
 
     /// Whether the machine is the host itself, or runs on it at any depth.
     private boolean runsOn(int machine, int host) {
+        if (!hostsOf.containsKey(machine)) {
+            return machine == host;
+        }
         Set<Integer> reached = new HashSet<>(Set.of(machine));
         Deque<Integer> open = new ArrayDeque<>(reached);
         while (!open.isEmpty()) {
-            hostsOf.getOrDefault(open.remove(), Set.of()).stream()
+            hostsOf.getOrDefault(open.remove(), List.of()).stream()
                     .filter(reached::add)
                     .forEach(open::add);
         }

@@ -51,18 +51,25 @@ public record TopologyChange(Topology before, Topology after) {
     public BitSet units() {
         Set<Integer> changed = new HashSet<>();
         BitSet units = new BitSet();
-        machines().forEach(machine -> {
-            if (hasOtherFacts(machine)) {
-                changed.add(machine);
-            }
-            compareCarried(machine, changed);
-            if (!placements(before).hostsOf(machine).equals(placements(after).hostsOf(machine))) {
-                addPlaced(machine, changed);
-                partners(machine).forEach(partner -> units.set(partner.unit()));
-            }
-        });
+        machines().filter(this::hasOtherKind).forEach(changed::add);
+        difference(
+                        List.copyOf(before.claims().entrySet()),
+                        List.copyOf(after.claims().entrySet()))
+                .forEach(claim -> changed.add(claim.getKey()));
         List<Integer> hosts = hosts();
-        hosts.stream().filter(this::hasOtherLoad).forEach(changed::add);
+        Set<Integer> placed = new HashSet<>();
+        for (int host : hosts) {
+            if (hasOtherLoad(host) || hasOtherWitnesses(host)) {
+                changed.add(host);
+            }
+            compareCarried(host, changed);
+            difference(placements(before).guestsOf(host), placements(after).guestsOf(host))
+                    .forEach(guest -> placed.add(guest.place().machine()));
+        }
+        for (int machine : placed) {
+            addPlaced(machine, changed);
+            partners(machine).forEach(partner -> units.set(partner.unit()));
+        }
         addHostsOfNamesakes(hosts, changed);
         addMembersOfOtherServices(changed);
         if (!after.machineTable().hasDomainsOf(before.machineTable())) {
@@ -85,12 +92,6 @@ public record TopologyChange(Topology before, Topology after) {
     private boolean hasOtherKind(int machine) {
         return !Objects.equals(
                 before.machineTable().kind(machine), after.machineTable().kind(machine));
-    }
-
-    private boolean hasOtherFacts(int machine) {
-        return hasOtherKind(machine)
-                || !Objects.equals(before.claims().get(machine), after.claims().get(machine))
-                || hasOtherWitnesses(machine);
     }
 
     /// The witnesses that are declared on a host go down with it unless it drains.
@@ -118,9 +119,7 @@ public record TopologyChange(Topology before, Topology after) {
     private void compareCarried(int host, Set<Integer> changed) {
         HostedMachines earlier = before.dependencies().hosts();
         HostedMachines later = after.dependencies().hosts();
-        if (!earlier.hosts().contains(host) && !later.hosts().contains(host)) {
-            return;
-        }
+
         difference(List.copyOf(earlier.guestsOf(host)), List.copyOf(later.guestsOf(host)))
                 .forEach(carried -> changed.addAll(List.of(host, carried.guest().machine())));
         if (!earlier.stoppedBy(host).equals(later.stoppedBy(host))
@@ -187,12 +186,10 @@ public record TopologyChange(Topology before, Topology after) {
         return all.stream().filter(element -> !known.contains(element));
     }
 
-    /// The machines that list any virtual machine, before or after.
+    /// The machines on which anything is listed or declared, before or after.
     private List<Integer> hosts() {
-        return machines()
-                .filter(machine -> !placements(before).vmsOf(machine).isEmpty()
-                        || !placements(after).vmsOf(machine).isEmpty())
-                .boxed()
+        return both().flatMap(topology -> placements(topology).hosts())
+                .distinct()
                 .toList();
     }
 

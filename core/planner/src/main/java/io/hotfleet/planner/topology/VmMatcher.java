@@ -9,10 +9,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -110,9 +108,18 @@ final class VmMatcher {
                 }
             }
         });
-        Map<Place, List<Match>> byGuest = matches.stream().collect(Collectors.groupingBy(Match::guest));
-        matches.removeIf(match -> byGuest.getOrDefault(match.guest(), List.of()).stream()
-                .anyMatch(other -> outweighs(other.vm(), match.vm())));
+        Set<Place> stopped = matches.stream()
+                .filter(match -> !match.vm().running())
+                .map(Match::guest)
+                .collect(Collectors.toSet());
+        if (!stopped.isEmpty()) {
+            Map<Place, List<Match>> byGuest = matches.stream()
+                    .filter(match -> stopped.contains(match.guest()))
+                    .collect(Collectors.groupingBy(Match::guest));
+            matches.removeIf(match -> !match.vm().running()
+                    && byGuest.getOrDefault(match.guest(), List.of()).stream()
+                            .anyMatch(other -> outweighs(other.vm(), match.vm())));
+        }
         return matches;
     }
 
@@ -144,14 +151,21 @@ final class VmMatcher {
         if (withId.size() == 1 && !isCloned) {
             return withId;
         }
-        // A clone that has yet to enrol has no known id.
-        Predicate<Place> mayBeIt = place -> withId.isEmpty() || withId.contains(place) || !hasId(place.machine());
-        return Stream.of(vm.computerName(), vm.name())
-                .filter(Objects::nonNull)
-                .map(name -> machines.find(name).stream().filter(mayBeIt).toList())
-                .filter(found -> found.size() == 1)
-                .findFirst()
-                .orElse(withId);
+        List<Place> found = named(vm.computerName(), withId, machines);
+        if (found.size() != 1) {
+            found = named(vm.name(), withId, machines);
+        }
+        return found.size() == 1 ? found : withId;
+    }
+
+    /// The machines of this name that no hardware id rules out. A clone that has yet to enrol has no known id.
+    private List<Place> named(@Nullable String name, List<Place> withId, MachineIndex machines) {
+        List<Place> found = name == null ? List.of() : machines.find(name);
+        return withId.isEmpty()
+                ? found
+                : found.stream()
+                        .filter(place -> withId.contains(place) || !hasId(place.machine()))
+                        .toList();
     }
 
     private boolean hasId(int machine) {
