@@ -39,13 +39,14 @@ final class ClusterText {
                                 .message(cluster.cluster())
                                 .text(Locale.ENGLISH, ZoneOffset.UTC)));
 
-        Table together = new Table("GROUP", "KIND", "MACHINES", "DOWN", "NOT REGISTERED", "NO AGENT YET");
+        Table together = new Table("GROUP", "KIND", "LIMITS", "MACHINES", "DOWN", "NOT REGISTERED", "NO AGENT YET");
         groups.stream()
                 .sorted(Comparator.comparing(group -> group.down().isEmpty()))
                 .limit(ROWS_MAX)
                 .forEach(group -> together.add(
                         group.group(),
-                        group.kind(),
+                        kind(group),
+                        limits(group),
                         Deployment.some(group.machines()),
                         Deployment.some(group.down()),
                         Deployment.some(group.unregistered()),
@@ -65,13 +66,26 @@ final class ClusterText {
                 Terminal.field("Witness for", cluster.cluster());
             }
         }
-        groups.forEach(group -> Terminal.field(
-                "Group", "%s (%s): %s".formatted(group.group(), group.kind(), Deployment.some(group.machines()))));
+        for (GroupView group : groups) {
+            Terminal.field(
+                    "Group",
+                    "%s (%s; %s): %s"
+                            .formatted(group.group(), kind(group), limits(group), Deployment.some(group.machines())));
+        }
     }
 
     /// Whether the machine is a node or the witness host.
     static boolean involves(ClusterView cluster, String machine) {
         return cluster.nodes().contains(machine) || machine.equals(cluster.witnessHost());
+    }
+
+    private static String kind(GroupView group) {
+        return group.limits().isProposed() ? "proposed" : group.kind();
+    }
+
+    private static String limits(GroupView group) {
+        String most = group.maxUnavailable() == null ? "one" : "up to " + group.maxUnavailable();
+        return most + " at a time" + (group.minAvailable() == null ? "" : ", needs " + group.minAvailable());
     }
 
     private static String margin(ClusterView cluster) {

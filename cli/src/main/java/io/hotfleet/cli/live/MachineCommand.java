@@ -250,7 +250,7 @@ public final class MachineCommand {
             if (row.patchGroup() != null) {
                 Terminal.field("Patch group", row.patchGroup());
             }
-            Terminal.field("Product", row.product());
+            Terminal.field("Product", row.product() + (row.productGuessed() ? " or later (a guess)" : ""));
             Terminal.field("Eligibility", "BLOCKED".equals(row.label()) ? "not eligible" : Terminal.word(row.label()));
             Terminal.field("Track", row.track());
             Terminal.field("Installed", FleetText.kb(row.kb()));

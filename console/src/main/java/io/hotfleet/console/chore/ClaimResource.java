@@ -44,7 +44,7 @@ class ClaimResource {
             @PathParam("fleet") String fleet,
             @PathParam("decision") String decision,
             @RestQuery @Nullable String machines) {
-        return new ClaimPage(fleet, decision, Address.names(machines), GroupResource.WITNESSES, Rejection.NONE);
+        return new ClaimPage(fleet, decision, Address.names(machines), WitnessResource.WITNESSES, Rejection.NONE);
     }
 
     @POST
@@ -69,6 +69,6 @@ class ClaimResource {
                         return Address.seeSaved("/fleets/{fleet}/machines", fleet);
                     });
                 },
-                error -> new ClaimPage(fleet, decision, machines, GroupResource.WITNESSES, error));
+                error -> new ClaimPage(fleet, decision, machines, WitnessResource.WITNESSES, error));
     }
 }

@@ -51,8 +51,22 @@ interface Edits {
 
     record Witness(String witness, String witnessHost) {}
 
+    record Move(List<String> machines, String runsOn) {}
+
+    /// A limit that is null keeps its stored value.
     @RegisterForReflection
-    record Group(String group, String kind, List<String> machines) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Group(
+            String group,
+            String kind,
+            List<String> machines,
+            @Nullable String maxUnavailable,
+            @Nullable String minAvailable,
+            @Nullable Boolean proposed) {
+        Group(String group, String kind, List<String> machines) {
+            this(group, kind, machines, null, null, null);
+        }
+    }
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Confirmation(@Nullable String digest) {}
@@ -77,6 +91,10 @@ interface Edits {
     @POST
     @Path("fleets/{fleet}/machine-edits")
     void place(@PathParam("fleet") String fleet, PlacementEdit edit);
+
+    @POST
+    @Path("fleets/{fleet}/machine-edits")
+    void move(@PathParam("fleet") String fleet, Move move);
 
     @PUT
     @Path("fleets/{fleet}/witnesses/{cluster}")

@@ -1,22 +1,24 @@
 package io.hotfleet.console.chore;
 
-import io.hotfleet.api.ClusterView;
+import static io.hotfleet.console.chore.ServiceChanges.optional;
+import static io.hotfleet.console.chore.ServiceChanges.required;
+
 import io.hotfleet.api.GroupView;
 import io.hotfleet.api.MachineRow;
+import io.hotfleet.console.fleet.FleetServices;
 import io.hotfleet.console.fleet.Inventory;
-import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.Refusal;
 import io.hotfleet.console.page.Rejection;
-import io.hotfleet.console.preview.Confirmations;
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.planner.action.PreviewRequest;
-import io.hotfleet.rest.Page;
 import io.hotfleet.rest.ProblemException;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -28,112 +30,118 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/// Edits the groups of machines that never restart together, and the witnesses of clusters.
-@Path("/fleets/{fleet}/groups")
+/// Adds, changes, confirms and removes the groups of machines that back each other up.
+@Path("/fleets/{fleet}/services/group")
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
 class GroupResource {
-    private static final Edits.Group EMPTY = new Edits.Group("", "general", List.of());
-
-    static final List<String> WITNESSES = List.of("none", "disk", "file-share", "cloud");
+    private static final String GENERAL = MachineGroup.Kind.GENERAL.word();
 
     private final Edits edits;
-    private final Rollouts rollouts;
+    private final FleetServices services;
     private final Inventory inventory;
-    private final Confirmations confirmations;
+    private final ServiceChanges changes;
 
     GroupResource(
             @RestClient Edits edits,
-            @RestClient Rollouts rollouts,
+            @RestClient FleetServices services,
             @RestClient Inventory inventory,
-            Confirmations confirmations) {
-        this.confirmations = confirmations;
+            ServiceChanges changes) {
         this.edits = edits;
-        this.rollouts = rollouts;
+        this.services = services;
         this.inventory = inventory;
+        this.changes = changes;
     }
 
-    /// @param form the group that is being edited
-    record Groups(
-            String fleet,
-            List<GroupView> groups,
-            Page<ClusterView> clusters,
-            Edits.Group form,
-            List<String> kinds,
-            List<String> witnesses,
-            Rejection error)
+    /// A limit that is empty has its default.
+    record GroupForm(String group, String kind, String machines, String maxUnavailable, String minAvailable) {
+        static final GroupForm EMPTY = new GroupForm("", GENERAL, "", "", "");
+
+        static GroupForm of(GroupView group) {
+            return new GroupForm(
+                    group.group(),
+                    group.kind(),
+                    String.join(", ", group.machines()),
+                    Objects.toString(group.maxUnavailable(), ""),
+                    Objects.toString(group.minAvailable(), ""));
+        }
+
+        /// The form hides the limits of the other kinds, but still sends them.
+        static GroupForm of(MultivaluedMap<String, String> submitted) {
+            String kind = optional(submitted, "kind");
+            return new GroupForm(
+                    optional(submitted, "group"),
+                    kind,
+                    optional(submitted, "machines"),
+                    kind.equals(GENERAL) ? optional(submitted, GroupLimits.MAX_UNAVAILABLE) : "",
+                    kind.equals(GENERAL) ? optional(submitted, GroupLimits.MIN_AVAILABLE) : "");
+        }
+    }
+
+    /// @param stored null for a new group
+    record GroupPage(String fleet, @Nullable GroupView stored, GroupForm form, List<String> kinds, Rejection error)
             implements TemplateInstance {}
 
     @GET
-    public TemplateInstance show(
-            @PathParam("fleet") String fleet,
-            @RestQuery @Nullable String edit,
-            @RestQuery @Nullable String after,
-            @RestQuery boolean saved) {
-        return page(
-                fleet,
-                after,
-                rollouts.groups(fleet).items().stream()
-                        .filter(group -> group.group().equals(edit))
-                        .map(group -> new Edits.Group(group.group(), group.kind(), group.machines()))
-                        .findAny()
-                        .orElse(EMPTY),
-                Rejection.NONE);
+    public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery @Nullable String name) {
+        GroupView stored = name == null ? null : find(fleet, name).orElseThrow(NotFoundException::new);
+        return page(fleet, stored, stored == null ? GroupForm.EMPTY : GroupForm.of(stored), Rejection.NONE);
     }
 
-    /// A misspelt member would protect nothing, so each one is looked up.
+    /// Whoever edits a proposed group has confirmed it.
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response save(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
-        Edits.Group form = new Edits.Group(
-                required(submitted, "group"),
-                required(submitted, "kind"),
-                Address.names(submitted.getFirst("machines")));
-        return orForm(fleet, form, () -> {
-            Edits.Group group = new Edits.Group(
-                    form.group(),
-                    form.kind(),
-                    form.machines().stream()
-                            .map(name -> spelled(inventory, fleet, name)
-                                    .orElseThrow(() -> ProblemException.invalid(
-                                            "/machines", name + " is not a machine of the fleet")))
-                            .distinct()
-                            .toList());
-            return change(
-                    fleet, submitted, PreviewRequest.setGroup(group), () -> edits.putGroups(fleet, List.of(group)));
-        });
+        GroupForm form = GroupForm.of(submitted);
+        GroupView stored = find(fleet, form.group()).orElse(null);
+        return Refusal.orForm(
+                () -> {
+                    // An omitted limit would keep its stored value, so the defaults are stated.
+                    Edits.Group group = new Edits.Group(
+                            required(submitted, "group"),
+                            required(submitted, "kind"),
+                            members(fleet, form, stored),
+                            form.maxUnavailable().isEmpty() ? "1" : form.maxUnavailable(),
+                            form.minAvailable().isEmpty() ? "0" : form.minAvailable(),
+                            false);
+                    Map<String, String> understood = Map.ofEntries(
+                            Map.entry("serviceChange", "group"),
+                            Map.entry("group", group.group()),
+                            Map.entry("kind", group.kind()),
+                            Map.entry("machines", String.join(", ", group.machines())),
+                            Map.entry(GroupLimits.MAX_UNAVAILABLE, form.maxUnavailable()),
+                            Map.entry(GroupLimits.MIN_AVAILABLE, form.minAvailable()));
+                    return put(fleet, submitted, understood, group);
+                },
+                error -> page(fleet, stored, form, error));
+    }
+
+    @POST
+    @Path("confirmation")
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    public Response confirm(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
+        GroupView stored = find(fleet, required(submitted, "group")).orElseThrow(NotFoundException::new);
+        Edits.Group group = new Edits.Group(stored.group(), stored.kind(), stored.machines(), null, null, false);
+        return Refusal.orForm(
+                () -> put(fleet, submitted, Map.of("serviceChange", "confirmation", "group", group.group()), group),
+                error -> page(fleet, stored, GroupForm.of(stored), error));
     }
 
     @POST
     @Path("removal")
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response remove(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
-        return orForm(fleet, EMPTY, () -> {
-            String group = required(submitted, "group");
-            return change(fleet, submitted, PreviewRequest.removeGroup(group), () -> edits.removeGroup(fleet, group));
-        });
-    }
-
-    @POST
-    @Path("witness")
-    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
-    public Response witness(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
-        return orForm(fleet, EMPTY, () -> {
-            String cluster = required(submitted, "cluster");
-            Edits.Witness witness = new Edits.Witness(
-                    required(submitted, "witness"),
-                    Objects.toString(submitted.getFirst("host"), "").strip());
-            return change(
-                    fleet,
-                    submitted,
-                    PreviewRequest.setWitness(cluster, witness),
-                    () -> edits.witness(fleet, cluster, witness));
-        });
+        String group = required(submitted, "group");
+        return changes.orSave(
+                fleet,
+                submitted,
+                Map.of("serviceChange", "removal", "group", group),
+                PreviewRequest.removeGroup(group),
+                () -> edits.removeGroup(fleet, group));
     }
 
     /// A typed name as the fleet spells it, ignoring case as Windows does.
@@ -144,30 +152,37 @@ class GroupResource {
                 .findAny();
     }
 
-    private static String required(MultivaluedMap<String, String> submitted, String field) {
-        return Address.required("/" + field, submitted.getFirst(field));
+    /// A misspelt member would protect nothing, so each new one is looked up.
+    private List<String> members(String fleet, GroupForm form, @Nullable GroupView stored) {
+        List<String> listed = stored == null ? List.of() : stored.machines();
+        return Address.names(form.machines()).stream()
+                .map(name -> listed.contains(name)
+                        ? name
+                        : spelled(inventory, fleet, name)
+                                .orElseThrow(() ->
+                                        ProblemException.invalid("/machines", name + " is not a machine of the fleet")))
+                .distinct()
+                .toList();
     }
 
-    private Response change(
-            String fleet, MultivaluedMap<String, String> submitted, PreviewRequest change, Runnable write) {
-        return confirmations.orSave(fleet, submitted, change, () -> {
-            write.run();
-            return Address.seeSaved("/fleets/{fleet}/groups", fleet);
-        });
-    }
-
-    private Response orForm(String fleet, Edits.Group form, Supplier<Response> change) {
-        return Refusal.orForm(change, error -> page(fleet, null, form, error));
-    }
-
-    private Groups page(String fleet, @Nullable String after, Edits.Group form, Rejection error) {
-        return new Groups(
+    private Response put(
+            String fleet, MultivaluedMap<String, String> submitted, Map<String, String> understood, Edits.Group group) {
+        return changes.orSave(
                 fleet,
-                rollouts.groups(fleet).items(),
-                rollouts.clusters(fleet, after),
-                form,
-                MachineGroup.Kind.words(),
-                WITNESSES,
-                error);
+                submitted,
+                understood,
+                PreviewRequest.setGroup(group),
+                () -> edits.putGroups(fleet, List.of(group)));
+    }
+
+    private Optional<GroupView> find(String fleet, String name) {
+        return services.named(fleet, name).items().stream()
+                .flatMap(service -> service.groups().stream())
+                .filter(group -> group.group().equalsIgnoreCase(name))
+                .findAny();
+    }
+
+    private static GroupPage page(String fleet, @Nullable GroupView stored, GroupForm form, Rejection error) {
+        return new GroupPage(fleet, stored, form, MachineGroup.Kind.words(), error);
     }
 }

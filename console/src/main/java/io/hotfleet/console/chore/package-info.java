@@ -1,4 +1,4 @@
-/// The daily edits of a live fleet: its machines, groups and witnesses, its export, and the import of releases.
+/// The daily edits of a live fleet: its machines, groups, witnesses and hosts, its export, and the import of releases.
 @NullMarked
 package io.hotfleet.console.chore;
 

@@ -36,7 +36,7 @@ class DownloadResource {
             "cluster nodes down witness votes serves quorumMargin window/day window/daysAfterPatchTuesday"
                     + " window/start window/hours window/zone witnessHost storageSpacesDirect dynamicQuorum neverSeen window/schedule window/name",
             "groups",
-            "group kind machines down unregistered neverSeen",
+            "group kind machines down unregistered neverSeen maxUnavailable minAvailable proposed",
             "holds",
             "hold reason ring cluster role since until machine",
             "blocks",

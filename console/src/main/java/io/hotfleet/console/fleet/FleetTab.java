@@ -11,12 +11,12 @@ public record FleetTab(String key, List<String> pages) {
     private static final List<FleetTab> ALL = List.of(
             new FleetTab(MAP, List.of(MAP)),
             new FleetTab("plan", List.of("plan")),
-            new FleetTab("machines", List.of("machines", "summary", "work", "clusters", "agents")),
+            new FleetTab("machines", List.of("machines", "summary", "work", "agents")),
+            new FleetTab("services", List.of("services")),
             new FleetTab("rollouts", List.of("rollouts", "requests", "slots")),
             new FleetTab("holds", List.of("holds", "blocks")),
             new FleetTab("reports", List.of("report", "costs")),
-            new FleetTab(
-                    "settings", List.of("policy", "schedules", "windows", "groups", "messages", "webhooks", "setup")));
+            new FleetTab("settings", List.of("policy", "schedules", "windows", "messages", "webhooks", "setup")));
 
     @TemplateExtension(namespace = "tabs")
     public static List<FleetTab> all() {

@@ -5,7 +5,6 @@ import io.hotfleet.api.Concern;
 import io.hotfleet.api.DecisionLog;
 import io.hotfleet.api.FleetView;
 import io.hotfleet.api.GroupView;
-import io.hotfleet.api.HostRisks;
 import io.hotfleet.api.MachinePlacement;
 import io.hotfleet.api.MachineView;
 import io.hotfleet.api.RolloutFailure;
@@ -134,10 +133,6 @@ public interface Rollouts {
     @GET
     @Path("fleets/{fleet}/groups")
     Page<GroupView> groups(@PathParam("fleet") String fleet);
-
-    @GET
-    @Path("fleets/{fleet}/host-risks")
-    HostRisks hostRisks(@PathParam("fleet") String fleet);
 
     @DELETE
     @Path("fleets/{fleet}/machines/{machine}")

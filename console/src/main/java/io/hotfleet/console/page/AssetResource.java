@@ -26,6 +26,7 @@ class AssetResource {
             Map.entry("map.css", "text/css"),
             Map.entry("node.css", "text/css"),
             Map.entry("scenario.css", "text/css"),
+            Map.entry("services.css", "text/css"),
             Map.entry(SHARED_WITH_REPORTS, "text/css"),
             Map.entry("favicon.svg", "image/svg+xml"),
             Map.entry("page.js", "text/javascript"),

@@ -73,6 +73,8 @@ class TextsTest {
                 "texts-first-server_de.properties",
                 "texts-setup.properties",
                 "texts-setup_de.properties",
+                "texts-services.properties",
+                "texts-services_de.properties",
                 "texts-chores.properties",
                 "texts-chores_de.properties"
             })

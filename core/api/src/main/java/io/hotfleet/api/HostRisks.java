@@ -1,6 +1,5 @@
 package io.hotfleet.api;
 
-import io.hotfleet.domain.cluster.GroupNames;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -14,21 +13,5 @@ public record HostRisks(List<HostRisk> items) {
             boolean cluster,
 
             @Schema(description = "The hosts, each of which would stop it.")
-            List<String> hosts) {
-        public String readableName() {
-            return GroupNames.readable(service);
-        }
-
-        public String hostNames() {
-            return String.join(", ", hosts);
-        }
-    }
-
-    public boolean hasCluster(String name) {
-        return items.stream().anyMatch(risk -> risk.cluster() && risk.service().equals(name));
-    }
-
-    public boolean hasGroup(String name) {
-        return items.stream().anyMatch(risk -> !risk.cluster() && risk.service().equals(name));
-    }
+            List<String> hosts) {}
 }

@@ -67,7 +67,8 @@ public record MachineRow(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patchGroup,
         @Schema(implementation = Protection.class) String protection,
         boolean overdue,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean productGuessed) {
     public static final String BASELINE_DUE = "BASELINE_DUE";
     public static final String CUMULATIVE_ONLY = "CUMULATIVE_ONLY";
 
@@ -157,6 +158,7 @@ public record MachineRow(
                 patchGroup,
                 protection,
                 overdue,
-                why);
+                why,
+                productGuessed);
     }
 }

@@ -304,7 +304,8 @@ final class MachineReader {
                         .of(inputs.product(), inEffect, row.getString(11) != null)
                         .name(),
                 protection.isOverdue(inputs.product(), inEffect),
-                null);
+                null,
+                known.isProductGuessed());
     }
 
     private List<OfferedUpdate> offered(Row row, List<StoredOffer> stored) {

@@ -59,6 +59,12 @@ public enum HostText implements MessageCode {
     DO_MOVE_GUEST(
             "Move a member to another host, or give a cluster of two nodes a witness. If the service may stop for the restart, add it to allowOutages in the policy.",
             "Verschieben Sie ein Mitglied auf einen anderen Host, oder geben Sie einem Cluster mit zwei Knoten einen Zeugen. Wenn der Dienst für den Neustart ausfallen darf, tragen Sie ihn in der Richtlinie unter allowOutages ein."),
+    EFFECT_ENDANGERED(
+            "{0} then stops if {1|this machine fails|one of these machines fails}: {2}",
+            "{0} fällt danach aus, wenn {1|dieser Computer|einer dieser Computer} ausfällt: {2}"),
+    EFFECT_CURED(
+            "One failure then no longer stops {0}, as far as the hosts are known",
+            "Ein Ausfall stoppt {0} danach nicht mehr, soweit die Hosts bekannt sind"),
     CAUSE_GUEST_NOT_BACK(
             "They went down with their host, and have not returned although the host has.",
             "Sie sind mit ihrem Host ausgefallen und nicht zurückgekehrt, obwohl der Host wieder läuft."),

@@ -132,6 +132,7 @@ public final class ChangeTrial {
                 true,
                 risks,
                 texts(Stream.of(
+                                ServiceEffects.between(before, after),
                                 holdEnds,
                                 undoFreeze,
                                 protection.in(with),

@@ -6,6 +6,7 @@ import io.hotfleet.planner.cluster.Dependencies.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public record Service(
         this(name, kind, members, votes, GroupLimits.NONE);
     }
 
+    @Schema(name = "ServiceKind")
     public enum Kind {
         CLUSTER,
         /// Stand-alone machines that report the same undeclared cluster. Its witness is unknown, and assumed to exist.

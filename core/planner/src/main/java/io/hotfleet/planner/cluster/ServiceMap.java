@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -101,20 +102,27 @@ public final class ServiceMap {
     /// Whether it is a general group without a minimum that has the members of a declared cluster or an availability
     /// group, and so cannot stop unless that does.
     public boolean onlyRepeats(Service group) {
-        if (group.kind() != Service.Kind.GENERAL_GROUP
-                || group.limits().hasMinimum()
-                || group.members().isEmpty()) {
-            return false;
-        }
-        Set<Place> members = Set.copyOf(group.members());
-        return servicesOf(group.members().getFirst().machine()).stream()
-                .filter(other ->
-                        other.kind() == Service.Kind.CLUSTER || other.kind() == Service.Kind.AVAILABILITY_GROUP)
-                .anyMatch(other -> members.equals(Set.copyOf(other.members())));
+        return group.kind() == Service.Kind.GENERAL_GROUP && originalOf(group).isPresent();
     }
 
     public Placements placements() {
         return placements;
+    }
+
+    /// The declared cluster, or else the availability group, that has the same members as a group without a minimum.
+    /// The group then cannot stop unless that does. Empty for any other service.
+    public Optional<Service> originalOf(Service group) {
+        boolean isPlainGroup =
+                group.kind() == Service.Kind.GENERAL_GROUP && !group.limits().hasMinimum();
+        if (group.members().isEmpty() || !(isPlainGroup || group.kind() == Service.Kind.AVAILABILITY_GROUP)) {
+            return Optional.empty();
+        }
+        Set<Place> members = Set.copyOf(group.members());
+        return servicesOf(group.members().getFirst().machine()).stream()
+                .filter(other -> other.kind() == Service.Kind.CLUSTER
+                        || (isPlainGroup && other.kind() == Service.Kind.AVAILABILITY_GROUP))
+                .filter(other -> members.equals(Set.copyOf(other.members())))
+                .findFirst();
     }
 
     /// What is down if these machines go down together, in a fleet in which everything else is up. A host saves or

@@ -63,6 +63,13 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
                 failedWitnesses);
     }
 
+    /// The services as they are while everything is up. This reads no state.
+    static PresentServices allUp(Topology topology, List<Service> services) {
+        Placements placements = topology.dependencies().serviceMap().placements();
+        ServiceMap map = new ServiceMap(services, placements.without(guest -> hasMoved(guest, placements, Set.of())));
+        return new PresentServices(topology, map, Set.of(), Set.of());
+    }
+
     private static boolean restartsOnTime(LiveContext in, UnitSnapshot unit, Node node) {
         Command open = unit.state().open();
         HostOutage withHost = node.marks().hostOutage();
@@ -108,6 +115,20 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
     /// For each service that still serves, the hosts whose failure would stop it, inside and outside the fleet. Others
     /// are omitted.
     public Map<Service, List<String>> stoppingHosts() {
+        Set<Service> stopped = stoppedIn(map.lossOf(down, Set.of(), failedWitnesses));
+        Map<Service, List<String>> found = new LinkedHashMap<>();
+        lossByHost().forEach((host, loss) -> {
+            for (Service service : stoppedIn(loss)) {
+                if (!stopped.contains(service)) {
+                    found.computeIfAbsent(service, absent -> new ArrayList<>()).add(host);
+                }
+            }
+        });
+        return found;
+    }
+
+    /// What is down after the failure of each host, in order of name.
+    Map<String, ServiceMap.Loss> lossByHost() {
         Map<String, Set<Integer>> machines = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Map<String, Set<Integer>> witnesses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         UnaryOperator<String> spelling = map.placements().foreignHostSpelling();
@@ -127,17 +148,11 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
                         .addAll(domain.witnesses());
             }
         }
+        Map<String, ServiceMap.Loss> losses = new LinkedHashMap<>();
         // The machines that are down have lost their votes already, like those that restart.
-        Set<Service> stopped = stoppedIn(map.lossOf(down, Set.of(), failedWitnesses));
-        Map<Service, List<String>> found = new LinkedHashMap<>();
-        machines.forEach((host, failed) -> {
-            for (Service service : stoppedIn(map.lossOf(down, failed, witnesses.getOrDefault(host, failedWitnesses)))) {
-                if (!stopped.contains(service)) {
-                    found.computeIfAbsent(service, absent -> new ArrayList<>()).add(host);
-                }
-            }
-        });
-        return found;
+        machines.forEach((host, failed) ->
+                losses.put(host, map.lossOf(down, failed, witnesses.getOrDefault(host, failedWitnesses))));
+        return losses;
     }
 
     /// An availability group stops with the cluster that has all its replicas.

@@ -4,6 +4,7 @@ import io.hotfleet.api.HostRisks;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.fleet.RecentAnswers;
 import io.hotfleet.patch.fleet.registry.NeverSeen;
 import io.hotfleet.planner.cluster.Placements;
 import io.hotfleet.planner.cluster.Service;
@@ -13,8 +14,6 @@ import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.rehearsal.stress.LiveStressInput;
 import io.hotfleet.rest.FleetId;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,22 +21,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
 /// Describes the [PresentServices] of a live fleet. All methods block.
 @NullMarked
 @ApplicationScoped
 class LiveServices {
-    /// A page polls for the risks, so those of a larger fleet are kept for a while.
-    private static final int UNCACHED_MACHINES_MAX = 1_000;
-    private static final Duration KEPT = Duration.ofMinutes(1);
-
     private final LiveFleets fleets;
     private final ExportedFacts facts;
-    private final Map<Integer, Kept> kept = new ConcurrentHashMap<>();
-
-    private record Kept(HostRisks risks, Instant until) {}
+    private final RecentAnswers<HostRisks> recent = new RecentAnswers<>();
 
     LiveServices(LiveFleets fleets, ExportedFacts facts) {
         this.fleets = fleets;
@@ -45,18 +37,7 @@ class LiveServices {
     }
 
     HostRisks hostRisks(FleetId fleet) {
-        return fleets.scan(fleet, in -> {
-            kept.values().removeIf(one -> one.until().isBefore(in.real()));
-            Kept known = kept.get(in.fleet());
-            if (known != null) {
-                return known.risks();
-            }
-            HostRisks risks = hostRisks(in);
-            if (in.model().topology().machines().count() > UNCACHED_MACHINES_MAX) {
-                kept.put(in.fleet(), new Kept(risks, in.real().plus(KEPT)));
-            }
-            return risks;
-        });
+        return fleets.scan(fleet, in -> recent.get(in, () -> hostRisks(in)));
     }
 
     private static HostRisks hostRisks(LiveTransaction in) {

@@ -67,6 +67,7 @@ class ChoreResource {
 
             @Nullable ClaimDecision placements,
             @Nullable String host,
+            @Nullable String runsOn,
 
             @Schema(description = "With `skipReason`: whether later rings may open without the machines") @Nullable
             Boolean letRingsContinue)
@@ -80,11 +81,11 @@ class ChoreResource {
                 faults.add("/machines", "must name 1 to %,d machines".formatted(MACHINES_MAX));
             }
             boolean records = claims == ClaimDecision.RECORD;
-            if (Stream.of(ring, records ? null : window, skipReason, claims, placements)
+            if (Stream.of(ring, records ? null : window, skipReason, claims, placements, runsOn)
                             .filter(Objects::nonNull)
                             .count()
                     != 1) {
-                faults.add("", "must have exactly one of ring, window, skipReason, claims and placements");
+                faults.add("", "must have exactly one of ring, window, skipReason, claims, placements and runsOn");
             }
             if (witness != null && !(records && witness.matches("none|disk|file-share|cloud"))) {
                 faults.add(
@@ -93,6 +94,9 @@ class ChoreResource {
             }
             if (host != null && (placements == null || !HostName.isValid(host))) {
                 faults.add("/host", "must name a machine, and applies only with placements");
+            }
+            if (runsOn != null && !HostName.isValid(runsOn)) {
+                faults.add("/runsOn", "must be " + HostName.ACCEPTED);
             }
             if (skipReason != null && !skipReason.matches("\\P{C}{1," + Holds.REASON_CHARACTERS_MAX + "}")) {
                 faults.add(
@@ -117,7 +121,7 @@ class ChoreResource {
     @Path("machine-edits")
     @Operation(
             summary =
-                    "Change the ring or the window of up to 1,000 machines, skip their next window, or decide about what they report",
+                    "Change the ring, the window or the host of up to 1,000 machines, skip their next window, or decide about what they report",
             description =
                     "All machines change, or none. A node's ring or window changes for its whole cluster. `skipReason` holds each machine until the end of its open or next window, in real time.")
     @APIResponse(responseCode = "204", description = "The machines were changed")

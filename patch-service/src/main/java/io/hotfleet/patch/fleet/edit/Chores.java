@@ -18,6 +18,7 @@ import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.registry.PolicyChange;
+import io.hotfleet.planner.registry.RecordedMove;
 import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.planner.registry.RingMove;
 import io.hotfleet.planner.restart.FleetHold;
@@ -79,6 +80,8 @@ record Chores(FleetTransaction in, FleetPlan plan) {
             new ReportedGuests(in).record(members(edit.machines()), host(edit));
         } else if (edit.placements() == ChoreResource.ClaimDecision.DISMISS) {
             new ReportedGuests(in).dismiss(members(edit.machines()), host(edit));
+        } else if (edit.runsOn() != null) {
+            new RecordedMove(in).record(List.copyOf(units(edit.machines()).keySet()), edit.runsOn());
         } else if (edit.ring() != null) {
             moveToRing(edit.machines(), edit.ring());
         } else if (edit.window() != null) {

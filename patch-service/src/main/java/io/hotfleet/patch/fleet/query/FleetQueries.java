@@ -66,7 +66,7 @@ public class FleetQueries {
               (select u.command_restart from unit u where u.fleet = $1 and u.unit = c.unit),
               (select s.machine from slot s where s.fleet = $1 and s.unit = c.unit), witness_host
             from cluster c
-            where fleet = $1 and ($2::text is null or name > $2) and ($4::text is null or name = $4)
+            where fleet = $1 and ($2::text is null or name > $2) and ($4::text[] is null or name = any($4))
             order by name limit $3""";
     /// One name or any is a range of the index, also in a plan that is made before the parameters are known.
     private static final String ANY_MACHINES = """
@@ -135,11 +135,18 @@ public class FleetQueries {
 
     public Versioned<ClusterView> cluster(FleetId id, String name) {
         return database
-                .snapshot(transaction -> clusters(transaction, fleets.read(transaction, id), null, 1, name))
+                .snapshot(transaction ->
+                        clusters(transaction, fleets.read(transaction, id), null, 1, new String[] {name}))
                 .stream()
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         ProblemType.CLUSTER_NOT_FOUND, "Fleet '%s' has no cluster '%s'.".formatted(id, name)));
+    }
+
+    List<ClusterView> clusters(Transaction transaction, FleetRow fleet, List<String> names) {
+        return clusters(transaction, fleet, null, names.size(), names.toArray(String[]::new)).stream()
+                .map(Versioned::value)
+                .toList();
     }
 
     /// @param name of the only one that is asked for; null for all, as `kb` and `track`
@@ -202,11 +209,11 @@ public class FleetQueries {
     }
 
     private List<Versioned<ClusterView>> clusters(
-            Transaction transaction, FleetRow fleetRow, String after, int limit, String name) {
+            Transaction transaction, FleetRow fleetRow, String after, int limit, String[] names) {
         int fleet = fleetRow.number();
         Map<Integer, Row> byUnit = new HashMap<>();
         List<Row> rows = new ArrayList<>();
-        for (Row row : transaction.rows(CLUSTERS, fleet, after, limit, name)) {
+        for (Row row : transaction.rows(CLUSTERS, fleet, after, limit, names)) {
             rows.add(row);
         }
         List<Integer> units = rows.stream().map(row -> row.getInteger(5)).toList();

@@ -2,16 +2,13 @@ package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.api.GroupView;
 import io.hotfleet.domain.cluster.MachineGroup;
-import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.MemberTables;
 import io.hotfleet.patch.fleet.body.GroupBody;
 import io.hotfleet.patch.fleet.body.ImportResult;
 import io.hotfleet.patch.planner.store.GroupTables;
-import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.planner.cluster.Dependencies;
-import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.rest.FleetId;
@@ -23,8 +20,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -94,35 +89,9 @@ public class GroupService {
                     .filter(group -> group.name().compareTo(after) > 0)
                     .limit(page.fetch())
                     .toList();
-            StateTables tables = new StateTables(transaction, fleet.number());
-            Map<Integer, Node> nodes = tables.byMachine(tables.nodes(groups.stream()
-                    .flatMap(group -> group.machines().stream())
-                    .distinct()
-                    .toList()));
-            Set<String> neverSeen = NeverSeen.among(
-                    transaction, fleet.number(), nodes.keySet().stream().map(machine -> topology.machine(machine)
-                            .name()));
-            List<GroupView> views = groups.stream()
-                    .map(group -> new GroupView(
-                            group.spec().name(),
-                            group.spec().kind().word(),
-                            group.spec().machines(),
-                            group.machines().stream()
-                                    .filter(machine -> !Objects.requireNonNull(nodes.get(machine))
-                                            .online())
-                                    .map(machine -> topology.machine(machine).name())
-                                    .sorted()
-                                    .toList(),
-                            group.unregistered(),
-                            group.machines().stream()
-                                    .map(machine -> topology.machine(machine).name())
-                                    .filter(neverSeen::contains)
-                                    .sorted()
-                                    .toList(),
-                            MemberCount.written(group.spec().limits().maxUnavailable()),
-                            MemberCount.written(group.spec().limits().minAvailable()),
-                            group.spec().limits().proposed()))
-                    .toList();
+            GroupViews states = GroupViews.read(
+                    transaction, fleet.number(), topology, groups.stream().flatMap(group -> group.machines().stream()));
+            List<GroupView> views = groups.stream().map(states::of).toList();
             return Page.of(views, page.limit(), GroupView::group);
         });
     }

@@ -116,7 +116,7 @@ class ConsoleBench {
     }
 
     private void poll(ScheduledExecutorService pages, int rounds, List<Long> times, CountDownLatch open) {
-        long ms = ask("/fleets/watched/clusters");
+        long ms = ask("/fleets/watched/services");
         times.add(ms);
         if (rounds == 1) {
             open.countDown();

@@ -50,7 +50,7 @@ class ConsoleTest {
         "costs, /fleets/looked-at/costs?year=2025",
         "plan, /fleets/looked-at/plan",
         "report, /fleets/looked-at/report",
-        "clusters, /fleets/steered/clusters",
+        "clusters, /fleets/steered/services",
         "functions, /releases/windows-server-2025/KB5064010/functions",
         "fleet-costs, /costs?year=2025",
     })
@@ -177,7 +177,7 @@ class ConsoleTest {
     @Test
     void aNodeGoesDownBeforeOnesEyesAndAPageSaysWhenItIsOld() throws IOException, InterruptedException {
         SampleFleet.startCommand("steered");
-        page.navigate("/fleets/steered/clusters");
+        page.navigate("/fleets/steered/services");
         page.locator(".nodes .updating").waitFor();
         page.context().setOffline(true);
         page.locator("#stale").waitFor();
@@ -191,8 +191,8 @@ class ConsoleTest {
                                 .setHeader("Content-Type", "application/json")
                                 .setData("[{\"machine\": \"sql-3\", \"seq\": 1, \"outcome\": \"OFFLINE\"}]"));
 
-        assertThat(page.locator(".nodes .down").innerText()).contains("sql-3", "down, no vote");
-        assertThat(page.innerText(".clusters")).contains("Quorum margin: none", "1 × generic");
+        assertThat(page.locator(".nodes .down").innerText()).contains("sql-3", "down", "no vote");
+        assertThat(page.textContent("#service-list")).contains("Quorum margin: none", "1 × generic");
         assertThat(page.locator("#stale").isHidden()).isTrue();
         visitor.complaints().removeIf(complaint -> complaint.contains("ERR_INTERNET_DISCONNECTED"));
     }
@@ -220,11 +220,12 @@ class ConsoleTest {
                 [{"machine": "sql-1", "seq": 1, "outcome": "PROGRESS", "code": "WITNESS_OFFLINE"},
                  {"machine": "sql-2", "seq": 1, "outcome": "OFFLINE"}]""");
 
-        page.navigate("/fleets/lost/clusters");
+        page.navigate("/fleets/lost/services");
+        page.click(".cluster-details summary");
 
         String loss = "sql lost its quorum at 15 Jan 2025, 00:\\d\\d.*; nodes down: sql-2; the witness was down";
         assertThat(page.innerText(".losses li")).matches(loss);
-        assertThat(page.innerText(".witness")).contains("✗ down");
+        assertThat(page.innerText(".cluster-details summary")).containsPattern("Witness: .* down");
         assertThat(visitor.barriers(page, "loss")).isEmpty();
         assertThat(SharedStack.CLI.run("fleet", "show", "lost").out())
                 .contains("witness down")
@@ -285,7 +286,7 @@ class ConsoleTest {
         "/fleets/looked-at/costs?year=2025, 2025-12",
         "/fleets/steered/rollouts, 2025-01-windows-server-2025",
         "/fleets/steered/rollouts/2025-01-windows-server-2025, sql",
-        "/fleets/steered/clusters, sql-1 sql-2 sql-3"
+        "/fleets/steered/services, sql-1 sql-2 sql-3"
     })
     void aListIsDownloaded(String address, String value) {
         page.navigate(address);

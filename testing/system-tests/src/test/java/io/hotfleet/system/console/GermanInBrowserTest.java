@@ -104,11 +104,12 @@ class GermanInBrowserTest {
 
     @Test
     void witnessHostsAndGroupsAreShownWithWhatTheyHoldBack(Visitor visitor) {
-        page.navigate(FLEET + "/clusters");
-        page.getByText("dc-1: nicht verfügbar").waitFor();
+        page.navigate(FLEET + "/services");
+        page.locator(".witness.down:has-text('dc-1'):has-text('offline')").waitFor();
+        page.click(".cluster-details summary");
         assertThat(page.innerText("main"))
                 .contains("Quorumreserve: keine", "Direkte Speicherplätze", "dynamische Quorum ist deaktiviert");
-        assertThat(page.innerText("#groups")).contains("dcs", "Domänencontroller", "dc-2");
+        assertThat(page.innerText("#service-list")).contains("dcs", "Domänencontroller", "dc-2");
         assertThat(page.request().get("/downloads" + FLEET + "/groups.csv").text())
                 .contains("\"dc-1 dc-2\",\"dc-1\"");
         assertThat(Visitor.englishOn(page)).isEmpty();

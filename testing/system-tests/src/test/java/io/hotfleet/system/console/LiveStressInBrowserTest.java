@@ -81,10 +81,9 @@ class LiveStressInBrowserTest {
 
     private static void assertConsole(Visitor visitor) {
         Page page = visitor.signedIn("viewer", new NewContextOptions());
-        page.navigate("/fleets/stressed/clusters");
-        assertThat(page.locator("#host-risks li").allInnerTexts())
-                .containsExactly(
-                        "sql stops if esx-1 fails.", "sql.sales stops if esx-1 fails.", "web stops if esx-2 fails.");
+        page.navigate("/fleets/stressed/services");
+        assertThat(page.innerText("tr[data-key$='/sql']")).contains("It stops if esx-1 fails.", "sql.sales");
+        assertThat(page.innerText("tr[data-key$='/web']")).contains("Weakened", "would stop it: esx-2");
         assertThat(visitor.barriers(page, "host-risks")).isEmpty();
 
         Visitor.press(page, "Stress test");

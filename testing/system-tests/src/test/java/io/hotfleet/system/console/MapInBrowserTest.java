@@ -88,11 +88,11 @@ class MapInBrowserTest {
     }
 
     @Test
-    void sevenTabsLeadToEveryPage() {
+    void theTabsLeadToEveryPage() {
         page.navigate("/fleets/counted");
         List<String> tabs = links(".tabs a");
 
-        assertThat(tabs).hasSize(7);
+        assertThat(tabs).hasSize(8);
         for (String tab : tabs) {
             assertThat(page.navigate(tab).status()).isEqualTo(200);
             assertThat(page.locator("nav a").allInnerTexts()).doesNotHaveDuplicates();

@@ -40,7 +40,7 @@ class PodInBrowserTest {
             assertThat(page.request().get(INSIDE).status()).isEqualTo(401);
             page.context().addCookies(List.of(new Cookie("hotfleet-session", token).setUrl(console.url())));
 
-            page.navigate("/fleets/pods/clusters");
+            page.navigate("/fleets/pods/services");
             page.getByText("owns the role").waitFor();
             follow(page, "Look inside");
             page.locator(".log li:has-text('verifying') a").first().click();

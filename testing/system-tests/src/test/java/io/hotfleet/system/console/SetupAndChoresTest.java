@@ -307,22 +307,22 @@ class SetupAndChoresTest {
     }
 
     private void editGroupsAndWitness(Page page, Visitor visitor) {
-        page.navigate("/fleets/chores/groups");
+        page.navigate("/fleets/chores/services");
+        follow(page, "Add a group");
         page.fill("[name=group]", "shop");
         page.fill("[name=machines]", "shop1, SHOP2");
-        page.click("#group button");
-        confirm(page);
-        page.locator("#groups :text('SHOP1, SHOP2')").waitFor();
+        pressAndConfirm(page, "Preview");
+        assertThat(page.innerText("tr[data-key$='/shop']")).contains("SHOP1", "SHOP2");
+        follow(page, "Set witness: DBCL");
         page.selectOption("[name=witness]", "file-share");
         page.fill("[name=host]", "file1");
-        pressAndConfirm(page, "Save: DBCL");
+        pressAndConfirm(page, "Preview");
         assertThat(api.get("fleets/chores/clusters/DBCL").path("witnessHost").asText())
                 .isEqualTo("FILE1");
         assertThat(visitor.barriersInBothLanguages(page, "groups")).isEmpty();
         follow(page, "Edit: shop");
-        page.getByLabel("may restart together").check();
         pressAndConfirm(page, "Remove");
-        assertThat(page.innerText("#groups")).doesNotContain("shop");
+        assertThat(page.locator("tr[data-key$='/shop']").count()).isZero();
     }
 
     @Test

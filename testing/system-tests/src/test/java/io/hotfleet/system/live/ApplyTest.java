@@ -144,9 +144,9 @@ class ApplyTest {
         succeed("apply", "--simulate", "--from=2026-10", file("related", RELATED));
         eventually(() -> assertThat(succeed("fleet", "show"))
                 .containsPattern("sql +2 +- +1 +file-share on fs \\(up\\) +Storage Spaces Direct")
-                .containsPattern("dcs +domain-controllers +dc-1, dc-2"));
+                .containsPattern("dcs +domain-controllers +one at a time +dc-1, dc-2"));
         assertThat(succeed("machine", "show", "fs")).containsPattern("Witness for: +sql");
-        assertThat(succeed("machine", "show", "dc-1")).contains("dcs (domain-controllers): dc-1, dc-2");
+        assertThat(succeed("machine", "show", "dc-1")).contains("dcs (domain-controllers; one at a time): dc-1, dc-2");
 
         succeed("fleet", "resume");
         succeed("rollout", "status", "related", "2026-10" + PRODUCT, "--watch");

@@ -1,0 +1,47 @@
+package io.hotfleet.console.chore;
+
+import io.hotfleet.console.page.Address;
+import io.hotfleet.console.preview.Confirmations;
+import io.hotfleet.planner.action.PreviewRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+
+/// Previews a change that begins on the page Services, and returns there once it is saved.
+@ApplicationScoped
+class ServiceChanges {
+    private final Confirmations confirmations;
+
+    ServiceChanges(Confirmations confirmations) {
+        this.confirmations = confirmations;
+    }
+
+    /// @param understood the form's fields as they will be saved. `serviceChange` chooses the preview's first sentence
+    Response orSave(
+            String fleet,
+            MultivaluedMap<String, String> submitted,
+            Map<String, String> understood,
+            PreviewRequest change,
+            Runnable write) {
+        MultivaluedMap<String, String> fields = new MultivaluedHashMap<>(understood);
+        if (submitted.containsKey("confirmed")) {
+            fields.putSingle("confirmed", "true");
+        }
+        return confirmations.orSave(fleet, fields, change, () -> {
+            write.run();
+            return Address.seeSaved("/fleets/{fleet}/services", fleet);
+        });
+    }
+
+    /// Empty if the field is.
+    static String optional(MultivaluedMap<String, String> submitted, String field) {
+        String value = submitted.getFirst(field);
+        return value == null ? "" : value.strip();
+    }
+
+    static String required(MultivaluedMap<String, String> submitted, String field) {
+        return Address.required("/" + field, submitted.getFirst(field));
+    }
+}

@@ -1,0 +1,25 @@
+package io.hotfleet.console.fleet;
+
+import io.hotfleet.console.page.Address;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Redirects bookmarks of the pages that Services replaces.
+@NullMarked
+@Path("/fleets/{fleet}/{page:clusters|groups}")
+class FormerPagesResource {
+    /// Their parameters are declared because an unknown one would be refused.
+    @GET
+    public Response redirect(
+            @PathParam("fleet") String fleet,
+            @RestQuery @Nullable String after,
+            @RestQuery @Nullable String edit,
+            @RestQuery boolean saved) {
+        return Address.seeOther("/fleets/{fleet}/services", fleet);
+    }
+}
