@@ -1,7 +1,7 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.inventory.Machine;
-import io.hotfleet.inventory.table.PartnerCells;
+import io.hotfleet.inventory.fact.PairSides;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -22,15 +22,11 @@ public final class RoleSides {
     /// The role that the partners share. A side is its last word, or its first unless that begins "Active Directory".
     static String without(String role) {
         List<String> words = new ArrayList<>(List.of(role.split("-", -1)));
-        if (isSide(words.getLast())) {
+        if (PairSides.isSide(words.getLast())) {
             words.removeLast();
-        } else if (isSide(words.getFirst()) && !words.getFirst().equals("active")) {
+        } else if (PairSides.isSide(words.getFirst()) && !words.getFirst().equals("active")) {
             words.removeFirst();
         }
         return words.isEmpty() ? REPLICA : String.join("-", words);
-    }
-
-    private static boolean isSide(String word) {
-        return !word.isEmpty() && PartnerCells.isSide(word);
     }
 }

@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.document.Cells;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.ControllerWords;
+import io.hotfleet.inventory.fact.PairSides;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -69,7 +70,7 @@ final class ColumnCells {
             boolean complete = keepsAll
                     || Remarks.mayMatter(cell)
                     || ControllerWords.nameController(cell)
-                    || (cells.size() < DISTINCT_MAX && PartnerCells.isSide(cell));
+                    || (cells.size() < DISTINCT_MAX && PairSides.isSide(cell));
             if ((!complete && cells.size() >= DISTINCT_MAX) || MachineRows.isDash(cell)) {
                 return;
             }

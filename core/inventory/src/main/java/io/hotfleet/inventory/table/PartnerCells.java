@@ -1,8 +1,8 @@
 package io.hotfleet.inventory.table;
 
 import io.hotfleet.domain.Names;
-import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
+import io.hotfleet.inventory.fact.PairSides;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.windows.HostName;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 /// Finds the servers that back each other up: in a column of labels such as "HA pair", or in free text.
 
-public final class PartnerCells {
+final class PartnerCells {
     private static final Pattern HEADING = HeadingWords.beginning(
             ".*cluster fail.?over availability.?(group|set) high.?avail always.?on load.?balanc redundan hochverf anti.?affin"
                     + " ha$ ag$ dag$ nlb$ lb$ vip$ wsfc pair paar farm .*partner peer buddy");
@@ -44,10 +44,6 @@ public final class PartnerCells {
     private static final Pattern NOT_A_MEMBER = Pattern.compile(
             "(?i)\\b(vmware|vsphere|esxi?|vsan|nutanix|proxmox|(runs|hosted|vm|guest|läuft) (on|auf)|witness|zeuge|former(ly)?|ehemal\\w*"
                     + "|not|non|no|nicht|kein|uses|manages|monitors)\\b[^,;.]{0,25}cluster|cluster[^,;.]{0,25}witness");
-    private static final Set<String> SIDES = Set.of(
-            "primary secondary active passive standby aktiv passiv primaer sekundaer replica principal mirror node1 node2 node3 node4"
-                    .split(" ", -1));
-    private static final int SIDE_CHARS_MAX = 9;
     private static final Pattern BALANCED = Pattern.compile("(?i)nlb|balanc");
     private static final Pattern SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}_-]+");
 
@@ -85,17 +81,11 @@ public final class PartnerCells {
 
     /// Such as Primary and Secondary, or Active and Passive.
     static boolean hasSides(ColumnCells column) {
-        return column.all(cell -> isSide(cell) || !isLabel(cell))
+        return column.all(cell -> PairSides.isSide(cell) || !isLabel(cell))
                 && column.values().stream()
-                                .filter(cell -> isSide(cell) && !cell.matches("(?i)node.*"))
+                                .filter(cell -> PairSides.isSide(cell) && !cell.matches("(?i)node.*"))
                                 .count()
                         > 1;
-    }
-
-    public static boolean isSide(String cell) {
-        return cell.length() <= SIDE_CHARS_MAX
-                && Character.isLetter(cell.charAt(0))
-                && SIDES.contains(Headings.key(cell));
     }
 
     List<Partners> ofLabels(ColumnCells column) {
@@ -105,7 +95,11 @@ public final class PartnerCells {
                 boolean failover =
                         column.isHeaded(CLUSTER_HEADING) && HostName.isValid(cell) && ValueSpellings.flag(cell) == null;
                 // Nothing says which primary belongs to which secondary, so all of them take turns.
-                add(found, isSide(cell) ? column.heading() : cell, failover && !isSide(cell), column.machines(cell));
+                add(
+                        found,
+                        PairSides.isSide(cell) ? column.heading() : cell,
+                        failover && !PairSides.isSide(cell),
+                        column.machines(cell));
             }
         }
         return List.copyOf(found.values());
