@@ -477,7 +477,9 @@ final class LiveDecisions {
                     && !node.online()
                     && node.marks().changedAt(node.kb()) > 0;
             Command open = unit.state().open();
+            // The machine's next update ends this mark, and may have come already.
             if (open.action() == Command.Action.INSTALL
+                    && node.marks().installedAt() <= open.at()
                     && Objects.requireNonNull(objections.get(number)).message().is(WaitText.WINDOW_ENDED)) {
                 Mark mark = new Mark.Event(Mark.Kind.UNANSWERED, null, open.at(), false);
                 unanswered.put(node, node.marks().with(mark));

@@ -2,6 +2,7 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
@@ -114,6 +115,22 @@ class MissedNightsTest extends FleetStory {
         settle();
         until("20T07:00");
         assertThat(missed()).isEmpty();
+    }
+
+    @Test
+    void aServerThatGotAnotherUpdateInItsWindowIsNotSaidToHaveBeenSilent() {
+        release("2024-11-12", Release.Kind.HOTPATCH, "KB9000051");
+        create();
+        servers("web", 1);
+        until("18T22:00");
+        until("19T01:00");
+        report("web-1", Outcome.INSTALLED, "KB9000051", "installed by hand");
+        settle();
+
+        until("19T07:00");
+
+        assertThat(open()).isEmpty();
+        assertThat(details()).noneMatch(detail -> detail.contains("did not answer"));
     }
 
     /// The first commands take until shortly before the window closes.
