@@ -61,6 +61,9 @@ public enum SetupText implements MessageCode {
     OWN_RINGS_DELAY(
             "A ring for each group costs servers their first window. To keep the windows, use --group-order {0} in place of --rings; groups may then share a ring.",
             "Ein Ring für jede Gruppe kostet Server ihr erstes Wartungsfenster. Um die Wartungsfenster einzuhalten, verwenden Sie --group-order {0} statt --rings; Gruppen können sich dann einen Ring teilen."),
+    OWN_ORDER_DELAYS(
+            "Your order of the patch groups costs servers their first window. To keep the windows, use the suggested order: {0}",
+            "Ihre Reihenfolge der Patchgruppen kostet Server ihr erstes Wartungsfenster. Um die Wartungsfenster einzuhalten, verwenden Sie die vorgeschlagene Reihenfolge: {0}"),
     CONTROLLERS_ARE_PILOTS(
             "Your first patch groups or test servers include every controller of a domain, so a bad update reaches them untested. Move at least one to a later group: {0}",
             "Ihre ersten Patchgruppen oder Testserver enthalten alle Controller einer Domäne, sodass ein fehlerhaftes Update sie ungetestet erreicht. Verschieben Sie mindestens einen in eine spätere Gruppe: {0}"),
@@ -76,9 +79,17 @@ public enum SetupText implements MessageCode {
     WINDOW_OF_RING(
             "Servers without a window get that of their ring {0}, {1}: {2}",
             "Server ohne Wartungsfenster erhalten das ihres Rings {0}, {1}: {2}"),
+    BATCHES_ADDED(
+            "Batches were added, so that a bad update reaches fewer servers: {0}",
+            "Es wurden Batches hinzugefügt, damit ein fehlerhaftes Update weniger Server erreicht: {0}"),
+    RING_IN_BATCHES("{1} in the ring {0}", "{1} im Ring {0}"),
+    RING_IN_SOAKING_BATCHES("{1} in the ring {0}, {2} apart", "{1} im Ring {0}, Abstand: {2}"),
     SCHEDULE_KEPT(
-            "After the Patch Tuesday of {0}, every server is updated in its first window.",
-            "Nach dem Patchday am {0} wird jeder Server in seinem ersten Wartungsfenster aktualisiert."),
+            "In the twelve months from the Patch Tuesday of {0}, no server misses its first window, even with a restart and an update of .NET, if updates take their usual time.",
+            "In den zwölf Monaten ab dem Patchday am {0} verpasst kein Server sein erstes Wartungsfenster, auch nicht mit einem Neustart und einem Update für .NET, sofern die Updates die übliche Zeit brauchen."),
+    MONTHS_WITH_DELAYS(
+            "With a restart and an update of .NET, servers miss their first window in {0} of the next twelve months. Each is listed with the first such month.",
+            "Mit einem Neustart und einem Update für .NET verpassen Server in {0} der nächsten zwölf Monate ihr erstes Wartungsfenster. Jeder ist mit dem ersten solchen Monat aufgeführt."),
     SCHEDULE_NOT_COMPARED(
             "The plan was not compared with the windows, because the fleet has more than {0} machines. Read the plan before you resume the fleet.",
             "Der Plan wurde nicht mit den Wartungsfenstern verglichen, weil die Flotte mehr als {0} Computer hat. Lesen Sie den Plan, bevor Sie die Flotte fortsetzen."),
@@ -91,6 +102,24 @@ public enum SetupText implements MessageCode {
     BECAUSE_OF_TURNS(
             "the machines of a cluster or group take turns, and the window is too short for all",
             "die Computer eines Clusters oder einer Gruppe nacheinander an der Reihe sind und das Wartungsfenster nicht für alle reicht"),
+    BECAUSE_OF_HOSTS(
+            "a host takes turns with its guests and their partners, and the window is too short for all",
+            "ein Host sich mit seinen Gästen und deren Partnern abwechselt und das Wartungsfenster nicht für alle reicht"),
+    BECAUSE_OF_WAITS(
+            "other servers must be updated first, and the window is too short for all",
+            "zuerst andere Server aktualisiert werden müssen und das Wartungsfenster nicht für alle reicht"),
+    LONGER_WINDOW_HELPS(
+            "To make room for its late servers, let the window {0} end {1} later.",
+            "Um Platz für seine verspäteten Server zu schaffen, lassen Sie das Wartungsfenster {0} {1} später enden."),
+    LONGER_WINDOW_FAILS(
+            "The window {0} would be too short even with {1} more. Give its late servers a window on a following day.",
+            "Das Wartungsfenster {0} wäre selbst dann zu kurz, wenn es {1} länger wäre. Geben Sie seinen verspäteten Servern ein Wartungsfenster an einem der folgenden Tage."),
+    EARLIER_PILOTS_HELP(
+            "To avoid the wait for the pilots, give the ring {0} an earlier window. In that month, it must be done by {1}.",
+            "Um das Warten auf die Piloten zu vermeiden, geben Sie dem Ring {0} ein früheres Wartungsfenster. In diesem Monat muss er bis {1} fertig sein."),
+    LATER_WINDOW_HELPS(
+            "The window of these servers follows Patch Tuesday too closely for any pilots. To shorten their wait, move it to after the pilots' soak, which in that month ends on {0}: {1}",
+            "Das Wartungsfenster dieser Server folgt zu dicht auf den Patchday, als dass Piloten vorangehen könnten. Damit sie kürzer warten, legen Sie es hinter die Wartezeit der Piloten, die in diesem Monat am {0} endet: {1}"),
     NOT_PLANNED("No update can be planned ({0}): {1}", "Es kann kein Update geplant werden ({0}): {1}"),
     GROUP_OF_POOL("pool {0}", "Pool {0}"),
     GROUP_OF_APPLICATION("application {0}, role {1}", "Anwendung {0}, Rolle {1}"),

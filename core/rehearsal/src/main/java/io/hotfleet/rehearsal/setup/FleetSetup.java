@@ -48,6 +48,7 @@ import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.rehearsal.FleetPaces;
+import io.hotfleet.rehearsal.setup.ScheduledRings.Draft;
 import io.hotfleet.windows.HostName;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,25 +139,15 @@ public record FleetSetup(
     }
 
     /// The fleet file, and the fleet that it makes of the tables.
-    private record Written(
-            ScheduledRings.Draft draft, String text, Fleet fleet, List<Message> notes, Optional<ScheduleCheck> check) {
+    ///
+    /// @param check empty if the fleet is too large to be planned
+    private record Written(Draft draft, String text, Fleet fleet, Optional<ScheduleCheck> check) {
         List<Diagnostic> alerts() {
             return check.map(ScheduleCheck::alerts).orElse(List.of());
         }
 
-        int delayed() {
-            return check.map(ScheduleCheck::delayedByRings).orElse(0);
-        }
-
         List<PatchNight> nights() {
             return check.map(ScheduleCheck::nights).orElse(List.of());
-        }
-
-        int losing() {
-            return alerts().stream()
-                    .filter(alert -> alert.code() == DiagnosticCode.RINGS_LOSE_RELEASES)
-                    .mapToInt(alert -> alert.machines().size())
-                    .sum();
         }
     }
 
@@ -247,9 +238,13 @@ public record FleetSetup(
             // A new service can raise the question about hosts, and its turns can need other rings.
             return propose(files.stream().map(file -> file.with(accepting)).toList(), context, accepts, guesses);
         }
+        if (written != null && pace != Pace.PROMPT) {
+            // If the time for plans runs out, it should be the comparison of the paces that is omitted.
+            written.check().ifPresent(ScheduleCheck::months);
+        }
         List<PaceOption> options = List.of();
         if (written != null && tables != null && scheduled != null && pace != null) {
-            List<ScheduledRings.Draft> forPrompt = scheduled.promptDrafts();
+            List<Draft> forPrompt = scheduled.promptDrafts();
             boolean sameRings = forPrompt.isEmpty() || forPrompt.contains(written.draft());
             Written base = sameRings ? written : best(() -> forPrompt, scheduled, tables, reading, context);
             FleetPaces careful = new FleetPaces(written.fleet(), context.month(), context.vendor());
@@ -262,18 +257,15 @@ public record FleetSetup(
             }
             if (pace == Pace.PROMPT) {
                 Policy policy = paced(base.draft().policy(), prompt.policy(pace));
-                written = written(
-                        new ScheduledRings.Draft(policy, base.draft().notes()), scheduled, tables, reading, context);
+                Draft paced = new Draft(policy, base.draft().notes(), List.of());
+                written = written(paced, scheduled, tables, reading, context);
             }
         }
         List<Message> notes = new ArrayList<>();
         if (written != null && tables != null && scheduled != null) {
-            notes.addAll(written.notes());
+            notes.addAll(notes(written));
+            notes.addAll(scheduleNotes(written, scheduled));
             costOfOwnRings(written, scheduled, tables, reading, context).ifPresent(notes::add);
-            if (order.ownRings() && written.delayed() > 0) {
-                notes.add(SetupText.OWN_RINGS_DELAY.of(
-                        ShellCommand.local().word(String.join(",", scheduled.suggestedOrder()))));
-            }
         }
         Fleet result = written == null ? tables : written.fleet();
         return new SetupProposal(
@@ -284,7 +276,7 @@ public record FleetSetup(
                 hasFleetFile && tables != null ? tables.name() : null,
                 tables == null ? 0 : tables.machines().size(),
                 scheduled == null ? 0 : scheduled.withoutWindow().size(),
-                scheduled == null ? List.of() : groups(scheduled, written),
+                scheduled == null ? List.of() : groups(scheduled),
                 result == null ? List.of() : windows(result),
                 controllers,
                 written == null ? null : written.text(),
@@ -312,9 +304,8 @@ public record FleetSetup(
                 .count();
     }
 
-    private static List<PatchGroup> groups(ScheduledRings scheduled, @Nullable Written written) {
-        List<String> order = written == null ? scheduled.order() : scheduled.order(written.draft());
-        return order.stream()
+    private static List<PatchGroup> groups(ScheduledRings scheduled) {
+        return scheduled.order().stream()
                 .map(name -> new PatchGroup(name, scheduled.size(name)))
                 .toList();
     }
@@ -323,15 +314,18 @@ public record FleetSetup(
     private Optional<Message> costOfOwnRings(
             Written chosen, ScheduledRings scheduled, Fleet tables, TableReading reading, Context context) {
         List<String> order = scheduled.declinedOrder(chosen.draft());
-        if (order.isEmpty() || tables.machines().size() > PLANNED_MACHINES_MAX) {
+        if (order.isEmpty() || chosen.check().isEmpty()) {
             return Optional.empty();
         }
-        Written other = written(scheduled.inOrder(order).getLast(), scheduled, tables, reading, context);
-        if (context.plans().hasOmitted()) {
-            return Optional.empty();
-        }
-        return Optional.of(SetupText.OWN_RINGS_COST.of(
-                ShellCommand.local().word(String.join(",", order)), other.delayed(), other.losing(), chosen.losing()));
+        ScheduleCheck other = written(scheduled.inOrder(order), scheduled, tables, reading, context)
+                .check()
+                .orElseThrow();
+        return other.month(0)
+                .map(next -> SetupText.OWN_RINGS_COST.of(
+                        ShellCommand.local().word(String.join(",", order)),
+                        new ScheduleNotes(other, true).delayedByRings(next),
+                        other.losing().size(),
+                        chosen.check().get().losing().size()));
     }
 
     private static SetupProposal.TableColumn shown(TableSurvey.Found column) {
@@ -354,35 +348,33 @@ public record FleetSetup(
                                 .orElse(null));
     }
 
-    /// Of the drafts in whose plan no ring or batch costs a server its window, takes the first that loses
-    /// releases on the fewest machines.
     private Written best(
-            Supplier<List<ScheduledRings.Draft>> candidates,
+            Supplier<List<Draft>> candidates,
             ScheduledRings scheduled,
             Fleet tables,
             TableReading reading,
             Context context) {
         requireAnswers(scheduled, tables);
-        List<ScheduledRings.Draft> drafts = candidates.get();
-        Written best = null;
-        for (ScheduledRings.Draft draft : drafts) {
-            Written written = written(draft, scheduled, tables, reading, context);
-            if (best != null && context.plans().hasOmitted()) {
-                // Without its plan, this draft only seems to lose less.
-                break;
-            }
-            if (written.delayed() == 0 || (best == null && draft.equals(drafts.getLast()))) {
-                best = best == null || written.losing() < best.losing() ? written : best;
-                if (best.losing() == 0) {
-                    break;
-                }
-            }
+        List<Draft> drafts = candidates.get();
+        Map<Draft, Written> known = new HashMap<>();
+        Function<Draft, Written> files =
+                draft -> known.computeIfAbsent(draft, unused -> written(draft, scheduled, tables, reading, context));
+        Written first = files.apply(drafts.getFirst());
+        if (first.check().isEmpty() || isAboutToAcceptGroups(first)) {
+            return first;
         }
-        return Objects.requireNonNull(best);
+        return files.apply(RingChoice.best(
+                drafts, scheduled, draft -> files.apply(draft).check().orElseThrow()));
+    }
+
+    /// The set-up then begins again with those groups, so this fleet needs no plan.
+    private boolean isAboutToAcceptGroups(Written written) {
+        return services.acceptsGroups()
+                && written.fleet().provenance().proposedGroups().stream().anyMatch(GroupProposal::awaitsAcceptance);
     }
 
     private Written written(
-            ScheduledRings.Draft draft, ScheduledRings scheduled, Fleet tables, TableReading reading, Context context) {
+            Draft draft, ScheduledRings scheduled, Fleet tables, TableReading reading, Context context) {
         String text = text(draft.policy(), tables, scheduled.hasGroups(), Set.of());
         Fleet result = reading.read(text);
         if (!services.rolesApart().isEmpty()) {
@@ -390,36 +382,62 @@ public record FleetSetup(
             text = text(draft.policy(), tables, scheduled.hasGroups(), serversIn(result, result.policy()::isTestRing));
             result = reading.read(text);
         }
+        boolean isPlanned = result.machines().size() <= PLANNED_MACHINES_MAX;
+        return new Written(
+                draft, text, result, isPlanned ? Optional.of(new ScheduleCheck(result, context)) : Optional.empty());
+    }
+
+    private List<Message> notes(Written written) {
+        Fleet result = written.fleet();
         List<Message> notes = new ArrayList<>(ringNotes(result));
-        notes.addAll(draft.notes());
+        notes.addAll(written.draft().notes());
+        addedBatches(result.policy()).ifPresent(notes::add);
         if (!namedLikeControllers(result).isEmpty()) {
             notes.add(SetupText.NAMED_LIKE_CONTROLLERS.of(ChangeWords.names(namedLikeControllers(result))));
         }
         if (!withoutPartner(result).isEmpty()) {
             notes.add(SetupText.SIDE_WITHOUT_PARTNER.of(ChangeWords.names(withoutPartner(result))));
         }
-        if (result.machines().size() > PLANNED_MACHINES_MAX) {
-            notes.add(SetupText.SCHEDULE_NOT_COMPARED.of(PLANNED_MACHINES_MAX));
-            return new Written(draft, text, result, notes, Optional.empty());
+        return notes;
+    }
+
+    private static Optional<Message> addedBatches(Policy policy) {
+        List<Message> rings = new ArrayList<>();
+        for (Policy.Ring ring : policy.rings()) {
+            if (ring.batchPercent() != null) {
+                long count = Math.round(100 / ring.batchPercent());
+                rings.add(
+                        ring.batchSoakMinutes() == null
+                                ? SetupText.RING_IN_BATCHES.of(ring.name(), count)
+                                : SetupText.RING_IN_SOAKING_BATCHES.of(
+                                        ring.name(), count, Duration.ofMinutes(ring.batchSoakMinutes())));
+            }
         }
-        Optional<ScheduleCheck> check = planned(result, context);
-        check.ifPresent(found -> notes.addAll(found.notes()));
-        return new Written(draft, text, result, notes, check);
+        return rings.isEmpty()
+                ? Optional.empty()
+                : Optional.of(SetupText.BATCHES_ADDED.of(Message.joined("; ", rings)));
     }
 
-    private static Optional<ScheduleCheck> planned(Fleet fleet, Context context) {
-        return context.plans().run(outOfTime -> new ScheduleCheck(fleet, context.month(), context.vendor(), outOfTime));
+    private List<Message> scheduleNotes(Written written, ScheduledRings scheduled) {
+        if (written.check().isEmpty()) {
+            return List.of(SetupText.SCHEDULE_NOT_COMPARED.of(PLANNED_MACHINES_MAX));
+        }
+        ScheduleCheck check = written.check().get();
+        ScheduleNotes result = new ScheduleNotes(check, scheduled.hasChosenRings());
+        List<Message> notes = new ArrayList<>(result.notes());
+        if (check.months().stream().anyMatch(month -> result.delayedByRings(month) > 0)) {
+            String suggested = ShellCommand.local().word(String.join(",", scheduled.suggestedOrder()));
+            notes.add((order.ownRings() ? SetupText.OWN_RINGS_DELAY : SetupText.OWN_ORDER_DELAYS).of(suggested));
+        }
+        return notes;
     }
 
-    /// While stronger proposals are about to be accepted, similar names are left for the plan that has those.
+    /// While stronger proposals are about to be accepted, similar names are left for the plans that have those.
     private List<GroupProposal> proposedGroups(Written written, Context context) {
-        List<GroupProposal> found = written.fleet().provenance().proposedGroups();
-        if (services.acceptsGroups() && found.stream().anyMatch(GroupProposal::awaitsAcceptance)) {
-            return found;
-        }
-        return written.check().isEmpty()
-                ? found
-                : SimilarNames.judged(written.fleet(), trial -> planned(trial, context));
+        return written.check()
+                .filter(check -> !isAboutToAcceptGroups(written))
+                .map(check -> SimilarNames.judged(check, context))
+                .orElse(written.fleet().provenance().proposedGroups());
     }
 
     /// The servers whose role names a side, and that nothing keeps or would keep apart from another.

@@ -28,14 +28,16 @@ import org.jspecify.annotations.Nullable;
 /// 3. Servers with another window than their group's join the nearest ring in which they delay nobody.
 /// 4. Each ring gets the most batches, and then the longest soak, for which the windows leave room.
 ///
-/// The times are estimates in which every update takes its longest time. [ScheduleCheck] has the engine confirm them.
+/// The times are estimates for a restart with an update of .NET, once in its usual and once in its longest time. They
+/// know nothing of hosts and order, so [RingChoice] has the engine confirm the result.
 final class RingLayout {
     static final int SOAK_MINUTES = 1_440;
     static final int CLUSTER_SOAK_MINUTES = 30;
-    static final long UPDATE_MINUTES =
-            Math.ceilDiv(Assumptions.DEFAULTS.longestSeconds(Assumptions.DEFAULTS.cumulativeInstall(), true, 0), 60);
+    static final int MONTHS = 12;
 
-    private static final int MONTHS = 12;
+    private static final Assumptions ASSUMED = Assumptions.DEFAULTS;
+    private static final int SECONDS_A_MINUTE = 60;
+    private static final long LONGEST_SECONDS = ASSUMED.longestSeconds(ASSUMED.cumulativeInstall(), true, 0);
     private static final int BATCHED_MACHINES_MIN = 10;
     /// Beyond it, the search would take too long, and the layout is the flat one.
     private static final int SLOTS_MAX = 150;
@@ -43,7 +45,7 @@ final class RingLayout {
     private static final int VERDICT_MINUTES = (int) Policy.VERDICT_SOAK.toMinutes();
     private static final List<Integer> SOAKS = List.of(SOAK_MINUTES, VERDICT_MINUTES, 240, 60);
     private static final List<Batches> BATCHES =
-            List.of(new Batches(4, 60), new Batches(2, 60), new Batches(2, 30), new Batches(2, 0));
+            List.of(new Batches(4, 60), Batches.HALVES, new Batches(2, 30), new Batches(2, 0));
 
     /// The servers of one group that have the same window.
     ///
@@ -69,6 +71,7 @@ final class RingLayout {
 
     record Batches(int count, int soakMinutes) {
         static final Batches ONE = new Batches(1, 0);
+        static final Batches HALVES = new Batches(2, 60);
     }
 
     /// A future ring. Its first slot is that of its largest group.
@@ -85,6 +88,11 @@ final class RingLayout {
             return new Stage(Stream.concat(slots.stream(), more.stream()).toList(), pilot, soakMinutes, batches);
         }
 
+        /// Takes the soak and batches of the larger one.
+        Stage joining(Stage later) {
+            return machines() >= later.machines() ? with(later.slots()) : later.with(slots);
+        }
+
         Stage soaking(int minutes) {
             return new Stage(slots, pilot, minutes, batches);
         }
@@ -97,14 +105,20 @@ final class RingLayout {
     /// The openings of the windows in which a slot's updates begin and end, and the minute at which they are done.
     private record Run(long first, long last, long done) {}
 
-    private final long[] releases;
+    /// @param slow whether every update takes its longest time
+    private record Month(long release, boolean slow) {}
+
+    /// The twelve with the usual times come first.
+    private final List<Month> months;
+
     private int pilotSoak = SOAK_MINUTES;
     private List<IdentityHashMap<Slot, Run>> measure = List.of();
 
     RingLayout(YearMonth first) {
-        releases = IntStream.range(0, MONTHS)
-                .mapToLong(month -> release(first.plusMonths(month)))
-                .toArray();
+        months = Stream.of(false, true)
+                .flatMap(slow ->
+                        IntStream.range(0, MONTHS).mapToObj(month -> new Month(release(first.plusMonths(month)), slow)))
+                .toList();
     }
 
     static long release(YearMonth month) {
@@ -114,14 +128,31 @@ final class RingLayout {
     /// The first window that has room for an update from this minute on.
     static MaintenanceWindow.Span usable(MaintenanceWindow window, long minute) {
         MaintenanceWindow.Span span = window.at(minute);
-        return minute <= span.start() || minute + UPDATE_MINUTES <= span.end() ? span : window.at(span.end());
+        return minute <= span.start() || minute + longestMinutes(window) <= span.end() ? span : window.at(span.end());
     }
 
-    /// The layouts to try, the best first. The last is the flat one.
+    /// How much of its window an update needs before the engine begins it.
+    static long longestMinutes(MaintenanceWindow window) {
+        long dotNet = hasRoomForDotNet(window) ? ASSUMED.furtherInstall().longestSeconds() : 0;
+        return Math.ceilDiv(LONGEST_SECONDS + dotNet, SECONDS_A_MINUTE);
+    }
+
+    private static long usualMinutes(MaintenanceWindow window) {
+        long dotNet = hasRoomForDotNet(window) ? ASSUMED.furtherInstall().seconds() : 0;
+        return Math.ceilDiv(
+                ASSUMED.cumulativeInstall().seconds() + ASSUMED.restart().seconds() + dotNet, SECONDS_A_MINUTE);
+    }
+
+    /// Otherwise the engine installs the Windows update alone.
+    private static boolean hasRoomForDotNet(MaintenanceWindow window) {
+        return LONGEST_SECONDS + ASSUMED.furtherInstall().longestSeconds() <= window.seconds();
+    }
+
+    /// The most careful layout for which the windows seem to leave room.
     ///
     /// @param groups their order decides between equal windows
     /// @param numbered whether that is the order of their numbers
-    List<List<Stage>> derived(List<Group> groups, boolean numbered) {
+    List<Stage> derived(List<Group> groups, boolean numbered) {
         List<Slot> pilots = new ArrayList<>(mainSlots(groups, true));
         List<Slot> production = new ArrayList<>(mainSlots(groups, false));
         List<Slot> exceptions =
@@ -136,16 +167,15 @@ final class RingLayout {
         measure = runs(flat(pilots, production));
         for (Slot slot :
                 exceptions.stream().filter(one -> !production.contains(one)).toList()) {
-            boolean harmless = firstLate(
-                            flat(Stream.concat(pilots.stream(), Stream.of(slot)).toList(), production))
-                    < 0;
+            boolean harmless = isUsuallyOnTime(
+                    flat(Stream.concat(pilots.stream(), Stream.of(slot)).toList(), production));
             (harmless ? pilots : moved).add(slot);
         }
         production.addAll(moved);
         List<Stage> flat = flat(pilots, production);
         measure = runs(flat);
         if (pilots.size() + production.size() > SLOTS_MAX) {
-            return List.of(flat);
+            return flat;
         }
         List<Stage> stages = mergedUntilOnTime(Stream.of(true, false)
                 .flatMap(pilot -> sorted(mainSlots(groups, pilot), numbered && !pilot)
@@ -156,7 +186,7 @@ final class RingLayout {
                 stages = placed(stages, slot, group.slots().getFirst(), pilots.contains(slot));
             }
         }
-        return List.of(slowed(stages), withPilotSoak(stages), flat);
+        return slowed(stages);
     }
 
     private Stream<Slot> sorted(List<Slot> slots, boolean numbered) {
@@ -164,7 +194,7 @@ final class RingLayout {
                 .anyMatch(i -> measure.stream()
                                 .filter(month -> opening(month, slots.get(i)) < opening(month, slots.get(i - 1)))
                                 .count()
-                        > MONTHS / 2);
+                        > months.size() / 2);
         return numbered && !contradicted
                 ? slots.stream()
                 : slots.stream().sorted(Comparator.comparingLong(slot -> measure.stream()
@@ -176,14 +206,21 @@ final class RingLayout {
         return Objects.requireNonNull(month.get(slot)).first();
     }
 
-    /// The layouts for groups whose order and members are given.
-    List<List<Stage>> ordered(List<Group> groups) {
+    /// The same for groups whose order and members are given.
+    List<Stage> ordered(List<Group> groups) {
         List<Stage> stages = groups.stream()
                 .map(group -> new Stage(group.slots(), group.pilot(), 0, Batches.ONE))
                 .toList();
         choosePilotSoak(stages);
         measure = runs(stages);
-        return List.of(slowed(stages), withPilotSoak(stages));
+        return slowed(stages);
+    }
+
+    /// Whether the windows seem to leave room for these batches in a ring of their own.
+    boolean hasRoomFor(List<Slot> slots, Batches batches) {
+        Stage whole = new Stage(slots, false, 0, Batches.ONE);
+        measure = runs(List.of(whole));
+        return firstLate(List.of(whole.in(batches))) < 0;
     }
 
     private static List<Slot> mainSlots(List<Group> groups, boolean pilot) {
@@ -206,7 +243,7 @@ final class RingLayout {
         pilotSoak = VERDICT_MINUTES;
         measure = runs(stages);
         pilotSoak = SOAK_MINUTES;
-        pilotSoak = firstLate(stages) < 0 ? SOAK_MINUTES : VERDICT_MINUTES;
+        pilotSoak = isUsuallyOnTime(stages) ? SOAK_MINUTES : VERDICT_MINUTES;
     }
 
     private List<Stage> withPilotSoak(List<Stage> stages) {
@@ -223,10 +260,7 @@ final class RingLayout {
                 break;
             }
             Stage second = stages.remove(later);
-            Stage first = stages.get(later - 1);
-            stages.set(
-                    later - 1,
-                    first.machines() >= second.machines() ? first.with(second.slots()) : second.with(first.slots()));
+            stages.set(later - 1, stages.get(later - 1).joining(second));
         }
         return stages;
     }
@@ -281,11 +315,20 @@ final class RingLayout {
         return copy;
     }
 
-    /// The first stage in which a slot gets a later window than in the measure; -1 if there is none.
+    /// The pilots give up a server or a part of their soak only for a delay that needs no slow update.
+    private boolean isUsuallyOnTime(List<Stage> stages) {
+        return firstLate(stages, MONTHS) < 0;
+    }
+
     private int firstLate(List<Stage> stages) {
+        return firstLate(stages, months.size());
+    }
+
+    /// The first stage in which a slot gets a later window than in the measure; -1 if there is none.
+    private int firstLate(List<Stage> stages, int monthCount) {
         List<IdentityHashMap<Slot, Run>> runs = runs(stages);
         return IntStream.range(0, stages.size())
-                .filter(index -> stages.get(index).slots().stream().anyMatch(slot -> IntStream.range(0, MONTHS)
+                .filter(index -> stages.get(index).slots().stream().anyMatch(slot -> IntStream.range(0, monthCount)
                         .anyMatch(month -> isLate(
                                 stages.get(index),
                                 runs.get(month).get(slot),
@@ -304,46 +347,48 @@ final class RingLayout {
 
     private List<IdentityHashMap<Slot, Run>> runs(List<Stage> layout) {
         List<Stage> stages = withPilotSoak(layout);
-        List<IdentityHashMap<Slot, Run>> months = new ArrayList<>();
-        for (long release : releases) {
+        List<IdentityHashMap<Slot, Run>> all = new ArrayList<>();
+        for (Month month : months) {
             IdentityHashMap<Slot, Run> runs = new IdentityHashMap<>();
-            long opens = release;
+            long opens = month.release();
             for (Stage stage : stages) {
-                opens = runStage(stage, release, opens, runs) + stage.soakMinutes();
+                opens = runStage(stage, month, opens, runs) + stage.soakMinutes();
             }
-            months.add(runs);
+            all.add(runs);
         }
-        return months;
+        return all;
     }
 
     /// Returns the minute at which the stage is done. The engine fills batches in the order of the windows.
-    private static long runStage(Stage stage, long release, long opens, IdentityHashMap<Slot, Run> runs) {
+    private static long runStage(Stage stage, Month month, long opens, IdentityHashMap<Slot, Run> runs) {
         Batches batches = stage.batches();
         int batchSize = Math.ceilDiv(stage.machines(), batches.count());
         long done = opens;
         int before = 0;
         for (Slot slot : stage.slots().stream()
                 .sorted(Comparator.comparingLong(
-                        slot -> slot.window().at(release).start()))
+                        slot -> slot.window().at(month.release()).start()))
                 .toList()) {
             int firstBatch = before / batchSize;
             before += slot.machines().size();
             int lastBatch = (before - 1) / batchSize;
             long previous = lastBatch == 0 ? opens : done + batches.soakMinutes();
-            Run run = runSlot(slot, done == opens ? opens : previous, lastBatch - firstBatch, batches.soakMinutes());
+            Run run = runSlot(
+                    slot, month, done == opens ? opens : previous, lastBatch - firstBatch, batches.soakMinutes());
             runs.put(slot, run);
             done = Math.max(done, run.done());
         }
         return done;
     }
 
-    private static Run runSlot(Slot slot, long from, int furtherBatches, int batchSoak) {
+    private static Run runSlot(Slot slot, Month month, long from, int furtherBatches, int batchSoak) {
+        long minutes = month.slow() ? longestMinutes(slot.window()) : usualMinutes(slot.window());
         long first = usable(slot.window(), from).start();
         long last = first;
         long done = from;
         for (int step = -furtherBatches; step < slot.turns(); step++) {
             last = usable(slot.window(), done).start();
-            done = Math.max(done, last) + UPDATE_MINUTES;
+            done = Math.max(done, last) + minutes;
             if (step < 0) {
                 done += batchSoak;
             } else if (step < slot.soaks()) {

@@ -20,6 +20,8 @@ import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.merge.CommonWindow;
 import io.hotfleet.inventory.table.WindowCells;
+import io.hotfleet.rehearsal.setup.PlannedMonth.Wait;
+import io.hotfleet.rehearsal.setup.RingLayout.Batches;
 import io.hotfleet.rehearsal.setup.RingLayout.Group;
 import io.hotfleet.rehearsal.setup.RingLayout.Slot;
 import io.hotfleet.rehearsal.setup.RingLayout.Stage;
@@ -33,6 +35,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +43,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Turns the servers of the tables into the groups of a [RingLayout], and its stages into the rings of a policy.
 ///
@@ -55,7 +59,8 @@ final class ScheduledRings {
     private static final String UNANSWERED = "saturday 22:00-04:00";
 
     /// @param notes where the rings differ from the patch groups
-    record Draft(Policy policy, List<Message> notes) {}
+    /// @param stages one for each ring; none if shares make the rings
+    record Draft(Policy policy, List<Message> notes, List<Stage> stages) {}
 
     private final FleetSetup answers;
     private final Policy base;
@@ -72,6 +77,8 @@ final class ScheduledRings {
     private final List<Machine> ungrouped = new ArrayList<>();
     /// The ring of the ungrouped machines, if they need their own.
     private String others = "others";
+
+    private @Nullable List<Stage> derived;
 
     /// @param tables whose rings are the patch groups
     /// @param base has every setting but the rings and their windows
@@ -132,7 +139,7 @@ final class ScheduledRings {
     }
 
     List<String> suggestedOrder() {
-        return orderOf(derived().getFirst());
+        return orderOf(derived());
     }
 
     /// Whether the user has chosen other rings than the windows give.
@@ -140,7 +147,7 @@ final class ScheduledRings {
         if (answers.order().groups().isEmpty()) {
             return false;
         }
-        List<Stage> suggested = derived().getFirst();
+        List<Stage> suggested = derived();
         if (answers.order().ownRings()) {
             return sharesRings(suggested) || !order().equals(orderOf(suggested));
         }
@@ -154,22 +161,13 @@ final class ScheduledRings {
         return !order().equals(orderOf(suggested)) && !order().equals(bySize);
     }
 
-    private boolean sharesRings(List<Stage> stages) {
-        return stages.stream().anyMatch(stage -> groupsOf(stage).size() > 1);
+    /// Whether the user has chosen the rings, so that none may be merged.
+    boolean hasChosenRings() {
+        return answers.order().ownRings() || isReordered();
     }
 
-    /// The same as [#order()] for the draft that was chosen, which need not be the first.
-    List<String> order(Draft draft) {
-        if (members.isEmpty() || !answers.order().groups().isEmpty()) {
-            return order();
-        }
-        List<String> rings =
-                draft.policy().rings().stream().map(Policy.Ring::name).toList();
-        return derived().stream()
-                .filter(stages -> stages.stream().map(this::name).toList().equals(rings))
-                .findFirst()
-                .map(this::orderOf)
-                .orElseGet(this::order);
+    private boolean sharesRings(List<Stage> stages) {
+        return stages.stream().anyMatch(stage -> groupsOf(stage).size() > 1);
     }
 
     /// The groups as the user would expect their rings; empty if the draft has these, or the user has chosen others.
@@ -182,26 +180,30 @@ final class ScheduledRings {
         return rings.equals(expected) || !answers.order().groups().isEmpty() ? List.of() : expected;
     }
 
-    /// The policies with a ring for each group.
-    List<Draft> inOrder(List<String> order) {
-        return layout.ordered(groups(order, true)).stream()
-                .map(this::ofPatchGroups)
-                .distinct()
-                .toList();
+    /// The plainest policy with a ring for each group.
+    Draft inOrder(List<String> order) {
+        return ofPatchGroups(new FewerWaits(layout.ordered(groups(order, true)), false).plainest());
     }
 
-    /// The policies to try, the most careful one first.
+    /// The most careful policy, and then the plainest.
     List<Draft> drafts() {
         if (members.isEmpty()) {
             return withoutPatchGroups();
         }
-        return isReordered()
-                ? inOrder(order())
-                : derived().stream()
-                        .filter(stages -> !answers.order().ownRings() || !sharesRings(stages))
-                        .map(this::ofPatchGroups)
-                        .distinct()
-                        .toList();
+        List<Stage> stages = isReordered() ? layout.ordered(groups(order(), true)) : derived();
+        return List.of(ofPatchGroups(stages), ofPatchGroups(new FewerWaits(stages, !hasChosenRings()).plainest()));
+    }
+
+    /// The draft without the waits that have made servers late; empty if only the plainest one is left.
+    Optional<Draft> eased(Draft draft, NavigableMap<Integer, Wait> late) {
+        if (draft.stages().isEmpty()) {
+            return Optional.empty();
+        }
+        if (members.isEmpty()) {
+            List<String> pilots = draft.policy().rings().getFirst().machines();
+            return new FewerWaits(draft.stages(), false).against(late).map(stages -> ofPilotsAndOthers(stages, pilots));
+        }
+        return new FewerWaits(draft.stages(), !hasChosenRings()).against(late).map(this::ofPatchGroups);
     }
 
     /// Pilots get a weeknight at the prompt pace, so sharing the earliest window must not make a whole role pilots.
@@ -241,8 +243,12 @@ final class ScheduledRings {
         return groupsOf(stage).size() > 1 ? PatchGroups.ringName(groupsOf(stage)) : stage.name();
     }
 
-    private List<List<Stage>> derived() {
-        return layout.derived(groups(List.copyOf(members.keySet()), false), PatchGroups.areNumbered(members.keySet()));
+    private List<Stage> derived() {
+        if (derived == null) {
+            derived = layout.derived(
+                    groups(List.copyOf(members.keySet()), false), PatchGroups.areNumbered(members.keySet()));
+        }
+        return derived;
     }
 
     /// @param fixed whether the order is the user's, so that only the first groups can be pilots
@@ -500,7 +506,7 @@ final class ScheduledRings {
                         : ring)
                 .toList();
         TableChoices tables = Objects.requireNonNullElse(base.tables(), TableChoices.NONE);
-        return new Draft(with(rings, windows(stages)).with(PolicySetting.TABLES, tables.with(moved)), notes);
+        return new Draft(with(rings, windows(stages)).with(PolicySetting.TABLES, tables.with(moved)), notes, stages);
     }
 
     private List<Draft> withoutPatchGroups() {
@@ -525,18 +531,22 @@ final class ScheduledRings {
         }
         List<String> names =
                 named ? answers.test() : first.stream().map(Machine::name).toList();
-        return layout
-                .ordered(List.of(
-                        new Group(true, slots(named ? TEST : PILOT, first, named)),
-                        new Group(false, slots(BROAD, rest, false))))
-                .stream()
-                .map(stages -> new Draft(
-                        with(
-                                List.of(ring(stages.getFirst(), false, names), ring(stages.getLast(), true, List.of())),
-                                windows(stages)),
-                        named ? List.of() : List.of(SetupText.PILOTS_BY_WINDOW.of(ChangeWords.names(names)))))
-                .distinct()
-                .toList();
+        List<Stage> stages = layout.ordered(List.of(
+                new Group(true, slots(named ? TEST : PILOT, first, named)),
+                new Group(false, slots(BROAD, rest, false))));
+        return List.of(
+                ofPilotsAndOthers(stages, names), ofPilotsAndOthers(new FewerWaits(stages, false).plainest(), names));
+    }
+
+    private Draft ofPilotsAndOthers(List<Stage> stages, List<String> pilots) {
+        return new Draft(
+                with(
+                        List.of(ring(stages.getFirst(), false, pilots), ring(stages.getLast(), true, List.of())),
+                        windows(stages)),
+                answers.test().isEmpty()
+                        ? List.of(SetupText.PILOTS_BY_WINDOW.of(ChangeWords.names(pilots)))
+                        : List.of(),
+                stages);
     }
 
     /// A share takes no server that is the only one of its role or product, so the ring may have to name one.
@@ -554,9 +564,10 @@ final class ScheduledRings {
         String window = slots.size() == 1 ? text(slots.getFirst()) : answers.window();
         Policy.Ring test =
                 new Policy.Ring(TEST, 0, RingLayout.SOAK_MINUTES, answers.test(), null, null, null, null, null);
-        return Stream.of(
-                        new Policy.Ring(BROAD, 100, 0, null, null, null, null, 50.0, 60),
-                        new Policy.Ring(BROAD, 100, 0))
+        Stream<Batches> choices = layout.hasRoomFor(slots, Batches.HALVES)
+                ? Stream.of(Batches.HALVES, Batches.ONE)
+                : Stream.of(Batches.ONE);
+        return choices.map(batches -> ring(BROAD, true, 0, batches, List.of()))
                 .map(broad -> {
                     List<Policy.Ring> rings =
                             answers.test().isEmpty() ? List.of(pilot, broad) : List.of(test, pilot, broad);
@@ -564,23 +575,27 @@ final class ScheduledRings {
                     Stream.ofNullable(window).forEach(text -> rings.forEach(ring -> windows.put(ring.name(), text)));
                     Stream.ofNullable(answers.testWindow())
                             .forEach(text -> windows.put(rings.getFirst().name(), text));
-                    return new Draft(with(rings, windows), List.of());
+                    return new Draft(with(rings, windows), List.of(), List.of());
                 })
                 .toList();
     }
 
     private Policy.Ring ring(Stage stage, boolean broad, List<String> names) {
-        boolean batched = stage.batches().count() > 1;
+        return ring(name(stage), broad, stage.soakMinutes(), stage.batches(), names);
+    }
+
+    private static Policy.Ring ring(String name, boolean broad, int soakMinutes, Batches batches, List<String> names) {
+        boolean batched = batches.count() > 1;
         return new Policy.Ring(
-                name(stage),
+                name,
                 broad ? 100 : 0,
-                stage.soakMinutes(),
+                soakMinutes,
                 names,
                 null,
                 null,
                 null,
-                batched ? 100.0 / stage.batches().count() : null,
-                batched && stage.batches().soakMinutes() > 0 ? stage.batches().soakMinutes() : null);
+                batched ? 100.0 / batches.count() : null,
+                batched && batches.soakMinutes() > 0 ? batches.soakMinutes() : null);
     }
 
     /// A ring has the window on which servers without their own depend, or else the one that most of its servers have.

@@ -1,47 +1,42 @@
 package io.hotfleet.rehearsal.setup;
 
-import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.apply.GroupProposal;
-import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.inventory.Fleet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Preselects the groups that rest on similar names alone, if the engine's plan shows that they cost no window.
+/// Preselects the groups that rest on similar names alone, if the engine's plans show that they cost no window.
 final class SimilarNames {
-    /// Each takes a plan. The groups that are still in doubt afterwards are only offered.
+    /// Each takes the plans of a year. The groups that are still in doubt afterwards are only offered.
     private static final int TRIALS_MAX = 3;
 
     private SimilarNames() {}
 
     /// Returns all proposals of the fleet.
-    ///
-    /// @param plans empty if no plan can be made
-    static List<GroupProposal> judged(Fleet fleet, Function<Fleet, Optional<ScheduleCheck>> plans) {
+    static List<GroupProposal> judged(ScheduleCheck without, FleetSetup.Context context) {
+        Fleet fleet = without.fleet();
         List<GroupProposal> proposals = fleet.provenance().proposedGroups();
         List<GroupProposal> tried = new ArrayList<>(proposals);
         tried.removeIf(one -> !one.lacksAnswer() || one.evidence() != GroupProposal.Evidence.NAMES);
-        Optional<ScheduleCheck> without =
-                tried.isEmpty() ? Optional.empty() : plans.apply(inLongestMonth(fleet, List.of()));
         Set<GroupProposal> costly = new HashSet<>();
         Set<GroupProposal> free = new HashSet<>();
         for (int trial = 0; trial < TRIALS_MAX && !tried.isEmpty() && free.isEmpty(); trial++) {
-            Optional<Set<String>> delayed = without.flatMap(
-                    before -> plans.apply(inLongestMonth(fleet, tried)).map(after -> after.laterThanIn(before)));
-            if (delayed.isEmpty()) {
+            Set<String> delayed = new ScheduleCheck(with(fleet, tried), context)
+                    .costsAgainst(() -> without)
+                    .flatMap(cost -> cost.servers().stream())
+                    .collect(Collectors.toSet());
+            if (without.isInterrupted()) {
                 break;
             }
-            if (delayed.get().isEmpty()) {
+            if (delayed.isEmpty()) {
                 free.addAll(tried);
             } else {
-                costly.addAll(causes(tried, delayed.get()));
+                costly.addAll(causes(tried, delayed));
                 tried.removeAll(costly);
             }
         }
@@ -51,11 +46,7 @@ final class SimilarNames {
                 .toList();
     }
 
-    /// The coming month may have no update of .NET, so every installation is made as long as if it had one.
-    private static Fleet inLongestMonth(Fleet fleet, List<GroupProposal> added) {
-        Assumptions usual = fleet.assumptions();
-        int seconds =
-                usual.cumulativeInstall().seconds() + usual.furtherInstall().seconds();
+    private static Fleet with(Fleet fleet, List<GroupProposal> added) {
         return new Fleet(
                 fleet.name(),
                 fleet.machines(),
@@ -63,8 +54,8 @@ final class SimilarNames {
                 Stream.concat(fleet.groups().stream(), added.stream().map(GroupProposal::group))
                         .toList(),
                 fleet.failsTogether(),
-                usual.with(Map.of("cumulativeInstall", new Assumptions.Span(seconds, false))),
-                fleet.statedPolicy().with(PolicySetting.OTHER_UPDATES, null),
+                fleet.assumptions(),
+                fleet.statedPolicy(),
                 fleet.events(),
                 fleet.diagnostics(),
                 fleet.inputMessages(),

@@ -1,28 +1,16 @@
 package io.hotfleet.rehearsal.companies;
 
 import io.hotfleet.domain.apply.GroupProposal;
-import io.hotfleet.domain.apply.SetupProposal;
-import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.UpdatePlan;
-import io.hotfleet.domain.vendor.VendorData;
-import io.hotfleet.inventory.Fleet;
-import io.hotfleet.inventory.Source;
-import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.rehearsal.MonthPlan;
 import io.hotfleet.rehearsal.companies.Company.Service;
-import io.hotfleet.rehearsal.setup.FleetSetup;
-import io.hotfleet.rehearsal.setup.GroupOrder;
-import io.hotfleet.rehearsal.setup.ServiceAnswers;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -33,26 +21,9 @@ record CompanyMonth(Company company, List<GroupProposal> proposals, UpdatePlan p
 
     /// @param acceptsGroups whether the proposed groups are accepted, as the answers about columns always are
     static CompanyMonth of(Company company, Set<Company.Column> columns, boolean acceptsGroups) {
-        VendorData vendor = VendorFiles.shipped();
-        Source sheet = source("servers.csv", company.sheet(columns));
-        SetupProposal proposal = new FleetSetup(
-                        "company",
-                        "Europe/Berlin",
-                        List.of(),
-                        GroupOrder.SUGGESTED,
-                        null,
-                        null,
-                        false,
-                        HotpatchAnswer.YES,
-                        null,
-                        new ServiceAnswers(List.of(), List.of(), acceptsGroups))
-                .propose(
-                        List.of(sheet),
-                        new FleetSetup.Context(vendor, SET_UP, name -> Optional.empty()),
-                        question -> true);
-        Source file = source("fleet.yaml", Objects.requireNonNull(proposal.fleetFile(), proposal.problem()));
-        Fleet fleet = FleetReader.read(List.of(file, sheet), true, vendor.images());
-        return new CompanyMonth(company, proposal.proposedGroups(), MonthPlan.of(fleet, MONTH, 1, vendor, List.of()));
+        CompanySetup setup = CompanySetup.of(company.sheet(columns), SET_UP, acceptsGroups);
+        UpdatePlan plan = MonthPlan.of(setup.fleet(), MONTH, 1, VendorFiles.shipped(), List.of());
+        return new CompanyMonth(company, setup.proposal().proposedGroups(), plan);
     }
 
     long stopped(Service.Kind kind) {
@@ -106,9 +77,5 @@ record CompanyMonth(Company company, List<GroupProposal> proposals, UpdatePlan p
 
     private List<UpdatePlan.Entry> restarts() {
         return plan.timed().stream().filter(UpdatePlan.Entry::restart).toList();
-    }
-
-    private static Source source(String name, String text) {
-        return new Source(name, () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -37,8 +37,7 @@ class SheetScheduleTest {
     void groupsFollowTheirWindowsInsteadOfTheirNames() {
         assertThat(starts(GROUPS_BY_NAME))
                 .isEqualTo(Map.of("t01", "13T22:00", "web01", "15T22:00", "sql01", "20T22:00", "app01", "23T22:00"));
-        assertThat(notes(GROUPS_BY_NAME))
-                .anyMatch(note -> note.endsWith("every server is updated in its first window."));
+        assertThat(notes(GROUPS_BY_NAME)).anyMatch(note -> note.contains("no server misses its first window"));
     }
 
     @Test
@@ -69,9 +68,9 @@ class SheetScheduleTest {
     void groupsWithOneWindowTakeTurnsInItOrShareARing() {
         String table = sheet("""
                 t1,Pilot,Wednesday 10:00-12:00
-                a1,A,Friday 22:00-00:00
-                b1,B,Friday 22:00-00:00
-                c1,C,Friday 22:00-00:00
+                a1,A,Friday 21:00-00:00
+                b1,B,Friday 21:00-00:00
+                c1,C,Friday 21:00-00:00
                 """);
         Map<String, String> starts = starts(table);
 
@@ -134,7 +133,7 @@ class SheetScheduleTest {
     @Test
     void largeGroupGetsTheBatchesThatFitItsWindow() {
         for (Map.Entry<String, Double> fit :
-                Map.of("20:00-04:00", 25.0, "22:00-02:00", 50.0).entrySet()) {
+                Map.of("19:00-04:00", 25.0, "22:00-02:00", 50.0).entrySet()) {
             String table = sheet(IntStream.range(0, 20)
                     .mapToObj(i -> "p" + i + ",Prod,Saturday " + fit.getKey() + "\n")
                     .collect(Collectors.joining("", "t1,Test,Wednesday 10:00-12:00\n", "")));

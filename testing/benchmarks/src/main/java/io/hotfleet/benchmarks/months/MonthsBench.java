@@ -43,9 +43,10 @@ public final class MonthsBench implements Callable<Integer> {
           rings:
             - {name: test, machines: ["test-*"], soak: 1d}
             - PILOTS
-            - {name: broad, share: 100%, batch: 50%, batchSoak: 1h}
+            - {name: broad, share: 100%BATCHES}
           healthFindings: hold
           clusterSoak: 30m
+          whenLate: continue
           ifRestartNeeded: fall-back
           otherUpdates: with-restart
           knownIssues: warn
@@ -99,6 +100,11 @@ public final class MonthsBench implements Callable<Integer> {
             description =
                     "per-role (default), or patch-groups, in which a tenth of the ordinary servers are the pilots")
     private String rings = "per-role";
+
+    @Option(
+            names = "--without-batches",
+            description = "update the broad ring at once, as the set-up does where batches would cost a window")
+    private boolean withoutBatches;
 
     @Option(names = "--pace", description = "careful (default) or prompt, as in hotfleet init")
     private String pace = "careful";
@@ -165,7 +171,11 @@ public final class MonthsBench implements Callable<Integer> {
     private boolean trace;
 
     static Policy policy(String gate, Rings rings) {
-        String file = FILE.replace("PILOTS", rings.pilots) + gate;
+        return policy(gate, rings, ", batch: 50%, batchSoak: 1h");
+    }
+
+    private static Policy policy(String gate, Rings rings, String batches) {
+        String file = FILE.replace("PILOTS", rings.pilots).replace("BATCHES", batches) + gate;
         try {
             return FleetReader.read(List.of(new Source(
                             "gate.yaml", () -> new ByteArrayInputStream(file.getBytes(StandardCharsets.UTF_8)))))
@@ -205,7 +215,8 @@ public final class MonthsBench implements Callable<Integer> {
                 .map(kind -> choice("--kinds", kind, BadUpdate.Kind.values()))
                 .toList();
         Scenario.Windows layout = choice("--windows", windows, Scenario.Windows.values());
-        Policy policy = policy(gate, choice("--policy", rings, Rings.values()));
+        Rings pilots = choice("--policy", rings, Rings.values());
+        Policy policy = withoutBatches ? policy(gate, pilots, "") : policy(gate, pilots);
         Scenario.Conditions conditions =
                 new Scenario.Conditions(reportedRoles, busy, undoes, harmHours, choice("--pace", pace, Pace.values()));
         print(

@@ -1,0 +1,144 @@
+package io.hotfleet.rehearsal.setup;
+
+import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.MaintenanceWindow.Rule;
+import io.hotfleet.domain.fleet.MaintenanceWindow.Span;
+import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.SetupText;
+import io.hotfleet.inventory.Cluster;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
+import io.hotfleet.rehearsal.setup.PlannedMonth.Visit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Finds by how much windows must grow so that late servers fit in. The engine begins work as early as it can, so one
+/// plan with much longer windows shows how much of them it needs.
+final class LongerWindows {
+    private static final int MORE_MINUTES_MAX = 12 * 60;
+    private static final int STEP_MINUTES = 15;
+    private static final int SECONDS_A_MINUTE = 60;
+    private static final long TOO_MUCH = Long.MAX_VALUE;
+
+    private LongerWindows() {}
+
+    /// One note for each window; none if the time for plans has run out.
+    ///
+    /// @param late the updates of a month that a longer window should bring forward
+    static List<Message> advised(ScheduleCheck check, Function<PlannedMonth, List<Visit>> late) {
+        Map<MaintenanceWindow, Long> needed = new LinkedHashMap<>();
+        for (PlannedMonth month : check.months().stream().distinct().toList()) {
+            List<Visit> delayed = late.apply(month);
+            if (delayed.isEmpty()) {
+                continue;
+            }
+            Set<MaintenanceWindow> windows = delayed.stream().map(Visit::window).collect(Collectors.toSet());
+            Map<String, Visit> inThose = month.visits().stream()
+                    .filter(visit -> windows.contains(visit.window()))
+                    .collect(Collectors.toMap(Visit::server, visit -> visit));
+            Optional<PlannedMonth> trial = check.plan(withLongerWindows(check.fleet(), inThose), month.month());
+            if (trial.isEmpty()) {
+                return List.of();
+            }
+            Map<String, Visit> tried =
+                    trial.get().visits().stream().collect(Collectors.toMap(Visit::server, visit -> visit));
+            for (Visit before : delayed) {
+                Visit after = tried.get(before.server());
+                boolean fits = after != null
+                        && after.planned().start() <= wanted(before).start();
+                needed.merge(before.window(), fits ? 0 : TOO_MUCH, Math::max);
+            }
+            // A late server may follow others that move beyond the present end too.
+            inThose.forEach((server, before) -> Optional.ofNullable(tried.get(server))
+                    .ifPresent(after -> needed.merge(before.window(), overhang(before.window(), after), Math::max)));
+        }
+        List<Message> notes = new ArrayList<>();
+        needed.forEach((window, minutes) -> notes.add(note(window, minutes)));
+        return notes;
+    }
+
+    private static Message note(MaintenanceWindow window, long minutes) {
+        Message words = Window.of(window).words();
+        if (minutes > MORE_MINUTES_MAX) {
+            return SetupText.LONGER_WINDOW_FAILS.of(words, Duration.ofMinutes(MORE_MINUTES_MAX));
+        }
+        long steps = Math.max(1, Math.ceilDiv(minutes, STEP_MINUTES));
+        return SetupText.LONGER_WINDOW_HELPS.of(words, Duration.ofMinutes(steps * STEP_MINUTES));
+    }
+
+    private static Span wanted(Visit late) {
+        return switch (late.waitsFor()) {
+            case PILOTS -> late.first();
+            case EARLIER_RINGS -> late.afterPilots();
+            case OWN_RING -> late.afterRings();
+        };
+    }
+
+    /// The engine begins an update only if it would end within the window even in its longest time.
+    private static long overhang(MaintenanceWindow present, Visit tried) {
+        long start = PlannedMonth.start(tried.entry());
+        int seconds = Math.toIntExact((PlannedMonth.end(tried.entry()) - start) * SECONDS_A_MINUTE);
+        long longest = Math.ceilDiv(new Assumptions.Span(seconds, false).longestSeconds(), SECONDS_A_MINUTE);
+        return start + longest - present.at(tried.planned().start()).end();
+    }
+
+    private static Fleet withLongerWindows(Fleet fleet, Map<String, Visit> servers) {
+        Map<MaintenanceWindow, Window> known = new HashMap<>();
+        Map<String, Window> longer = new HashMap<>();
+        servers.forEach(
+                (server, visit) -> longer.put(server, known.computeIfAbsent(visit.window(), LongerWindows::longer)));
+        return new Fleet(
+                fleet.name(),
+                fleet.machines().stream()
+                        .map(one -> new Machine(
+                                one.name(), one.cluster(), one.facts(), longer.getOrDefault(one.name(), one.window())))
+                        .toList(),
+                fleet.clusters().stream()
+                        .map(one -> new Cluster(
+                                one.name(),
+                                one.witness(),
+                                one.clusteredRoles(),
+                                longer.getOrDefault(one.nodes().getFirst(), one.window()),
+                                one.nodes(),
+                                one.states(),
+                                one.softRestart(),
+                                one.witnessHost(),
+                                one.witnessCluster(),
+                                one.statedStorageSpacesDirect(),
+                                one.statedDynamicQuorum()))
+                        .toList(),
+                fleet.groups(),
+                fleet.failsTogether(),
+                fleet.assumptions(),
+                fleet.statedPolicy(),
+                fleet.events(),
+                fleet.diagnostics(),
+                fleet.inputMessages(),
+                fleet.leftOut(),
+                fleet.provenance(),
+                fleet.scenario());
+    }
+
+    /// Windows that would join into one that is too long stay as they are.
+    private static Window longer(MaintenanceWindow window) {
+        MaintenanceWindow longer = new MaintenanceWindow(
+                window.rules().stream()
+                        .map(rule ->
+                                new Rule(rule.recurrence(), rule.start(), rule.minutes() + MORE_MINUTES_MAX, false))
+                        .toList(),
+                window.zone(),
+                null);
+        boolean isTooLong = Duration.ofSeconds(longer.seconds()).toHours() >= MaintenanceWindow.HOURS_MAX;
+        return Window.of(isTooLong ? window : longer);
+    }
+}
