@@ -1,5 +1,6 @@
 package io.hotfleet.planner.selection;
 
+import java.util.stream.Stream;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.domain.catalog.UpdateSource;
@@ -245,8 +246,9 @@ public record UpdateSelector(
                 ? Minutes.NEVER
                 : node.marks()
                         .kbs(Mark.Kind.SUCCESSOR)
-                        .flatMap(kb ->
-                                plan.offerOf(member.product(), kb).map(offer -> ringGate.part(offer, kb)).stream())
+                        // A successor with a rollout of its own also lets the machine take the rest of its month.
+                        .flatMap(kb -> plan.offerOf(member.product(), kb).stream()
+                                .flatMap(month -> Stream.of(month, ringGate.part(month, kb))))
                         .filter(offer -> ringGate.opens(offer, ring, member) > minute)
                         .mapToLong(offer -> ringGate.overtakesFrom(offer, node.machine()))
                         .filter(from -> from > minute)

@@ -163,6 +163,30 @@ class SupersededTest extends FleetStory {
         assertThat(open()).containsExactly(late + " " + MARCH_CUMULATIVE + " restart");
     }
 
+    @Test
+    void theMonthOfSuchASuccessorOvertakesItsRingInTimeOnceItIsResumed() {
+        create("'rings': [{'sharePercent': 30}, {'sharePercent': 60}, {'sharePercent': 100}]");
+        servers("web", 3);
+        String late = ring(2).getFirst();
+        workWithout(SOAK, machine -> {}, late);
+        hold(ring(1).getFirst());
+        releaseMarch();
+        settle(Duration.between(now, Instant.parse("2025-04-03T12:00:00Z")));
+        steer(MARCH).undo();
+        new CumulativeSteering(steer(MARCH)).choose(List.of(), null);
+        steer(MARCH + "-" + MARCH_CUMULATIVE).pause();
+        fleet.unblock(MARCH_HOTPATCH);
+        steer(MARCH).resume();
+        offers(late, MARCH_CUMULATIVE);
+        assertThat(work()).containsExactly(ring(0).getFirst() + " " + MARCH_HOTPATCH);
+        settle(SOAK);
+        assertThat(open()).isEmpty();
+
+        settle(Duration.between(now, Instant.parse("2025-04-08T16:00:00Z")));
+
+        assertThat(open()).singleElement().asString().startsWith(late);
+    }
+
     private void offers(String machine, String... kbs) {
         answer(command(machine), Outcome.DEFERRED, "not offered by the update source", List.of(kbs));
     }
