@@ -1,5 +1,6 @@
 package io.hotfleet.planner.machine;
 
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 
 /// The step of its command that an agent is about to take, as it states with each request for its slot. The names are
@@ -10,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 /// └───────── the command can be withdrawn ────────┘
 /// ```
 @NullMarked
+@Schema(name = "SlotStep")
 public enum AgentStep {
     /// It searches for the update and downloads it.
     DOWNLOAD,
