@@ -158,8 +158,8 @@ public enum StressText implements MessageCode {
             "übersteht einen Absturz nur, wenn er sich zuerst auf einem anderen Computer zeigt."),
     STRESS_FAULTY_BUT("{0} As it is, it {1}", "{0} Unverändert gilt: Er {1}"),
     STRESS_FAULTY_COVERS(
-            "These limits cover only stop errors and boot loops. A service that stops while Windows runs was tried with a delay of {0}.",
-            "Diese Grenzen gelten nur für Stoppfehler und Startschleifen. Ein Dienst, der bei laufendem Windows endet, wurde mit einer festen Verzögerung erprobt ({0})."),
+            "These limits cover only stop errors and boot loops. A service that stops while Windows runs was tried with a delay of {0}. A longer soak can cost a window, so check it with a plan.",
+            "Diese Grenzen gelten nur für Stoppfehler und Startschleifen. Ein Dienst, der bei laufendem Windows endet, wurde mit einer festen Verzögerung erprobt ({0}). Eine längere Wartezeit kann ein Fenster kosten; prüfen Sie sie mit einem Plan."),
     STRESS_YEAR_FAULTY(
             "A faulty update that passed the pilots and shows after 15 minutes could stop {0} {0|service|services} with hotpatching, and {1} without.",
             "Ein fehlerhaftes Update, das die Piloten passiert hat und sich nach 15 Minuten zeigt, könnte mit Hotpatching {0} und ohne {1} der Dienste stoppen."),
