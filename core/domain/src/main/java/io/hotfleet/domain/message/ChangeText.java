@@ -111,6 +111,9 @@ public enum ChangeText implements MessageCode {
             "These domain controllers may restart together with another: {0}",
             "Diese Domänencontroller können gleichzeitig mit einem anderen neu starten: {0}"),
     NOTE_PROTECTION_REMOVED("Removes a protection", "Entfernt einen Schutz"),
+    NOTE_GROUP_TOO_SMALL(
+            "Leaves these groups no more members than they need, so that none of them can restart: {0}",
+            "Lässt diesen Gruppen nur so viele Mitglieder, wie sie brauchen, sodass keines neu starten kann: {0}"),
     NOTE_HOLD_EMPTIED("Releases held machines", "Gibt zurückgehaltene Server frei"),
     NOTE_EDIT_REVERTED(
             "Reverts a change made in the console or the API",

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.cluster.GroupLimits;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -9,6 +10,7 @@ import io.hotfleet.planner.topology.Roster;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -32,12 +34,17 @@ public record AppliedValues(Map<String, Integer> checksums) {
     static final String CLUSTER = "cluster";
     static final String MEMBERS = "machines";
     static final String LIMITS = "limits";
+    static final String HOST = "runsOn";
 
     /// What an id of a conflict looks like.
-    public static final String ID_SYNTAX = "(policy|machine|ring|window|witness|machines|cluster|limits):\\P{C}{1,255}";
+    public static final String ID_SYNTAX =
+            "(policy|machine|ring|window|witness|machines|cluster|limits|runsOn):\\P{C}{1,255}";
 
     /// Earlier releases stored one checksum for the rings with all their assigned machines.
     private static final String RINGS = POLICY + " " + PolicySetting.RINGS.key();
+
+    /// Earlier releases did not store the guests' hosts, and lack this key.
+    private static final String HAS_HOSTS = HOST + " ";
 
     public static String id(String field, String owner) {
         return field + ":" + owner;
@@ -64,6 +71,15 @@ public record AppliedValues(Map<String, Integer> checksums) {
             for (String name :
                     Objects.requireNonNullElse(policy.rings().get(ring).assigned(), List.<String>of())) {
                 put.accept(RING + " " + name, policy.ringName(ring));
+            }
+        }
+        put.accept(HAS_HOSTS, "");
+        for (Placement placement : policy.allPlacements()) {
+            if (placement.kind() == Placement.Kind.RUNS_ON) {
+                placement
+                        .machines()
+                        .forEach(guest ->
+                                put.accept(HOST + " " + guest, placement.name().toLowerCase(Locale.ROOT)));
             }
         }
         roster.machines.forEach((name, machine) -> {
@@ -96,6 +112,17 @@ public record AppliedValues(Map<String, Integer> checksums) {
         return value instanceof Map<?, ?> map
                 ? new TreeMap<Object, Object>(map).toString()
                 : value.toString().replace(", pilot=null]", "]");
+    }
+
+    /// The hosts count as applied if the release that stored these values did not know them.
+    AppliedValues withHostsOf(Policy live) {
+        if (checksums.containsKey(HAS_HOSTS)) {
+            return this;
+        }
+        Map<String, Integer> all = new HashMap<>(of(live, new Roster()).checksums);
+        all.keySet().removeIf(key -> !key.startsWith(HAS_HOSTS));
+        all.putAll(checksums);
+        return new AppliedValues(all);
     }
 
     /// Adds the settings that the release which stored these values lacked, at their defaults.

@@ -37,7 +37,8 @@ public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetH
                 fleet,
                 roster,
                 List.copyOf(in.holds().all()),
-                stored.map(values -> values.withNewerSettings(live).withNodesOf(roster))
+                stored.map(values ->
+                                values.withHostsOf(live).withNewerSettings(live).withNodesOf(roster))
                         .orElseGet(() -> AppliedValues.of(
                                 in.members()
                                         .declared()

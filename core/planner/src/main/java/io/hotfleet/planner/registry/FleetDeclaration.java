@@ -67,7 +67,17 @@ public record FleetDeclaration(
                     .toList();
             merged = kept.isEmpty() ? merged : RingMove.of(merged, kept, List.of(), live.ringName(ring));
         }
-        return merged;
+        List<Placement> keptHosts = live.allPlacements().stream()
+                .filter(placement -> placement.kind() == Placement.Kind.RUNS_ON)
+                .map(placement -> placement.retaining(guest -> keeps(AppliedValues.HOST, guest)))
+                .filter(Placement::hasMembers)
+                .toList();
+        return keptHosts.isEmpty()
+                ? merged
+                : merged.with(
+                        PolicySetting.PLACEMENTS,
+                        PlacementLists.unlessSame(
+                                live.allPlacements(), PlacementLists.merged(merged.allPlacements(), keptHosts)));
     }
 
     /// A table without a column of hosts, sites or racks says nothing about those of its machines.

@@ -8,6 +8,7 @@ import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.HostText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.planner.cluster.Service;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.topology.RegisteredCluster;
@@ -25,17 +26,29 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The protections that a change of the policy or the members removes, and the machines that it takes out of a hold or
-/// a freeze.
+/// The protections that a change of the policy or the members removes, the machines that it takes out of a hold or a
+/// freeze, and the groups that it leaves unable to restart.
 public record LostProtections(FleetSettings before, FleetSettings after, List<FleetHold> holds) {
     public List<Message> all() {
         Stream<Message> settings = PolicySetting.ALL.stream()
                 .filter(setting -> setting.isWeakened(before.policy(), after.policy()))
                 .map(setting -> ChangeWords.of(setting, before.policy(), after.policy()));
-        return Stream.concat(
-                        Stream.concat(settings, lostByMembers().stream())
-                                .map(one -> CommonText.EXPLAINED.of(ChangeText.NOTE_PROTECTION_REMOVED.of(), one)),
-                        released().stream().map(one -> CommonText.EXPLAINED.of(ChangeText.NOTE_HOLD_EMPTIED.of(), one)))
+        Stream<Message> lost = Stream.concat(
+                Stream.concat(settings, lostByMembers().stream())
+                        .map(one -> CommonText.EXPLAINED.of(ChangeText.NOTE_PROTECTION_REMOVED.of(), one)),
+                released().stream().map(one -> CommonText.EXPLAINED.of(ChangeText.NOTE_HOLD_EMPTIED.of(), one)));
+        List<String> stuck = new ArrayList<>(groupsWithoutSpare(after));
+        stuck.removeAll(groupsWithoutSpare(before));
+        return stuck.isEmpty()
+                ? lost.toList()
+                : Stream.concat(lost, Stream.of(ChangeText.NOTE_GROUP_TOO_SMALL.of(ChangeWords.names(stuck))))
+                        .toList();
+    }
+
+    private static List<String> groupsWithoutSpare(FleetSettings fleet) {
+        return fleet.topology().dependencies().serviceMap().services().stream()
+                .filter(service -> service.isLimited() && service.spare() == 0)
+                .map(Service::name)
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package io.hotfleet.planner.selection;
 
-import java.util.stream.Stream;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.domain.catalog.UpdateSource;
@@ -34,6 +33,7 @@ import io.hotfleet.planner.unit.SelectedUpdate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Chooses what a machine installs next: the newest regular release that it lacks, then out-of-band ones in order of
 /// date.

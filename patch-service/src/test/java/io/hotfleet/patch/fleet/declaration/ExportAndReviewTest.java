@@ -14,6 +14,8 @@ import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.domain.apply.Review;
+import io.hotfleet.domain.cluster.LimitsBody;
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.FleetProblem;
@@ -27,6 +29,7 @@ import io.hotfleet.planner.registry.AppliedValues;
 import io.hotfleet.planner.registry.DeclarationReview;
 import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.MachineRemoval;
+import io.hotfleet.planner.registry.RecordedMove;
 import io.hotfleet.planner.registry.RingMove;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.topology.Topology;
@@ -429,6 +432,36 @@ class ExportAndReviewTest {
         return topology.machines()
                 .map(member -> topology.unitOf(member.number()).name())
                 .toList();
+    }
+
+    @Test
+    void aTableThatRevertsARecordedMoveSaysSoAndTheMoveCanBeKept() {
+        String table = "name,os,runsOn\na,Windows Server 2025,esx-1\nb,Windows Server 2025,esx-1\n";
+        live.choices = List.of("runsOn=runsOn");
+        live.apply(false, table);
+        new RecordedMove(live.fleet).record(List.of("b"), "esx-2");
+
+        live.keepEdits = List.of("runsOn:b");
+        live.apply(true, table);
+        assertThat(live.fleet.model().plan().definition().policy().allPlacements())
+                .extracting(placement -> placement.name() + placement.machines())
+                .containsExactlyInAnyOrder("esx-1[a]", "esx-2[b]");
+
+        live.keepEdits = List.of();
+        assertThat(risks(table)).singleElement().asString().contains("Reverts", "Host (b)");
+        assertThat(risks(table.replace("esx-1", "esx-3"))).isEmpty();
+    }
+
+    @Test
+    void aRemovalThatLeavesAGroupOnlyItsMinimumIsARisk() {
+        String table = "name,os\na,Windows Server 2025\nb,Windows Server 2025\n";
+        live.apply(false, table + "c,Windows Server 2025\n");
+        live.fleet.register(new MachineGroup(
+                "mq", MachineGroup.Kind.GENERAL, List.of("a", "b", "c"), new LimitsBody(null, 2, null).limits()));
+
+        assertThat(live.apply(true, table).review().risks())
+                .extracting(FleetProblem.Text::text)
+                .anyMatch(risk -> risk.endsWith("none of them can restart: mq"));
     }
 
     private List<String> risks(String file) {
