@@ -159,7 +159,7 @@ public record FleetSetup(
     /// @param accepts sees each question about a column, and returns whether to give its proposed answer
     public SetupProposal propose(List<Source> files, Context context, Predicate<ColumnQuestion> accepts) {
         checkAnswers();
-        return propose(files, context, accepts, List.of());
+        return propose(files, context, accepts, List.of(), null);
     }
 
     /// The same, but servers without a window are no error. The proposal then has no fleet file, and names them.
@@ -176,8 +176,13 @@ public record FleetSetup(
     }
 
     /// @param guesses the questions whose proposed answers the files already have
+    /// @param confirmed the rings into which the groups that were just accepted are known to fit, if any
     private SetupProposal propose(
-            List<Source> files, Context context, Predicate<ColumnQuestion> accepts, List<ColumnQuestion> guesses) {
+            List<Source> files,
+            Context context,
+            Predicate<ColumnQuestion> accepts,
+            List<ColumnQuestion> guesses,
+            @Nullable Draft confirmed) {
         boolean hasFleetFile = files.stream().anyMatch(TableSurvey::isFleetFile);
         Optional<Policy> live = hasFleetFile ? Optional.empty() : context.live().apply(fleet);
         boolean isNew = !hasFleetFile && live.isEmpty();
@@ -213,7 +218,8 @@ public record FleetSetup(
                                 .toList(),
                         context,
                         accepts,
-                        Stream.concat(guesses.stream(), Stream.of(question)).toList());
+                        Stream.concat(guesses.stream(), Stream.of(question)).toList(),
+                        null);
             }
         }
         List<String> controllers = tables == null ? List.of() : controllers(tables);
@@ -222,7 +228,7 @@ public record FleetSetup(
                 : null;
         Written written = tables == null || scheduled == null || zone == null || problem != null
                 ? null
-                : best(scheduled::drafts, scheduled, tables, reading, context);
+                : best(() -> scheduled.draftsFrom(confirmed), scheduled, tables, reading, context);
         if (written != null && !Source.choices(files).contains(TableChoices.OPTIONAL)) {
             GroupProposal.requireAccepted(
                     GroupAnswers.among(Source.choices(files)),
@@ -236,7 +242,10 @@ public record FleetSetup(
                 .toList();
         if (!Source.choices(files).containsAll(accepting)) {
             // A new service can raise the question about hosts, and its turns can need other rings.
-            return propose(files.stream().map(file -> file.with(accepting)).toList(), context, accepts, guesses);
+            // Similar names are accepted only if they fit into the present ones.
+            Draft fitting = written == null || isAboutToAcceptGroups(written) ? null : written.draft();
+            return propose(
+                    files.stream().map(file -> file.with(accepting)).toList(), context, accepts, guesses, fitting);
         }
         if (written != null && pace != Pace.PROMPT) {
             // If the time for plans runs out, it should be the comparison of the paces that is omitted.

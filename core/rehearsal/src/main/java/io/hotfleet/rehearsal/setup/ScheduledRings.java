@@ -199,11 +199,23 @@ final class ScheduledRings {
         if (draft.stages().isEmpty()) {
             return Optional.empty();
         }
-        if (members.isEmpty()) {
-            List<String> pilots = draft.policy().rings().getFirst().machines();
-            return new FewerWaits(draft.stages(), false).against(late).map(stages -> ofPilotsAndOthers(stages, pilots));
-        }
-        return new FewerWaits(draft.stages(), !hasChosenRings()).against(late).map(this::ofPatchGroups);
+        return new FewerWaits(draft.stages(), hasGroups() && !hasChosenRings())
+                .against(late)
+                .map(stages -> withStages(draft, stages));
+    }
+
+    /// The same as [#drafts()], but beginning with the rings of an earlier draft for the same servers.
+    List<Draft> draftsFrom(@Nullable Draft earlier) {
+        List<Draft> drafts = drafts();
+        return earlier == null || earlier.stages().isEmpty()
+                ? drafts
+                : List.of(withStages(earlier, earlier.stages()), drafts.getLast());
+    }
+
+    private Draft withStages(Draft draft, List<Stage> stages) {
+        return hasGroups()
+                ? ofPatchGroups(stages)
+                : ofPilotsAndOthers(stages, draft.policy().rings().getFirst().machines());
     }
 
     /// Pilots get a weeknight at the prompt pace, so sharing the earliest window must not make a whole role pilots.
