@@ -49,15 +49,26 @@ class WarningTagsTest {
             OTHER_UPDATES_NOT_INSTALLED | install with the next restart
             DEADLINE_BEFORE_RESTART | its deadline on &lt;b&gt;, web-2.
             WINDOW_OMITS_OTHER_UPDATES | Lengthen it to [minutes] minutes
-            WITNESS_HOST_NOT_SPECIFIED | [cluster]: the host
-            WITNESS_HOST_NOT_MANAGED | [cluster]: the witness host [host] is
-            DOMAIN_CONTROLLERS_NOT_GROUPED | as the others: &lt;b&gt;, web-2.
             """)
     void aWarningNamesTheFormOfItsSetting(String code, String expected) {
         assertThat(render("warning", "en", code))
                 .contains(expected, "Settings ›")
                 .doesNotContain("<code>", "`");
         assertThat(render("warning", "de", code)).contains("Einstellungen ›").doesNotContain("<code>", "`");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            WITNESS_HOST_NOT_SPECIFIED | [cluster]: the host
+            WITNESS_HOST_NOT_MANAGED | [cluster]: the witness host [host] is
+            DOMAIN_CONTROLLERS_NOT_GROUPED | as the others: &lt;b&gt;, web-2.
+            """)
+    void aWarningAboutAServiceNamesItsPage(String code, String expected) {
+        assertThat(render("warning", "en", code))
+                .contains(expected)
+                .containsIgnoringCase("under Services")
+                .doesNotContain("<code>", "`");
+        assertThat(render("warning", "de", code)).contains("unter Dienste").doesNotContain("<code>", "`");
     }
 
     @ParameterizedTest
