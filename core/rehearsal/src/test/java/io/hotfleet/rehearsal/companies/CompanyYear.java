@@ -47,8 +47,7 @@ final class CompanyYear {
                 .resolve()));
     }
 
-    /// Returns the planned updates, after checking them against those of the fleet without waits, and against the
-    // notes.
+    /// Returns the planned updates, after checking them against the fleet without waits and against the notes.
     List<Update> checked() {
         Fleet plain = setup.withoutWaits();
         assertThat(plain.policy().rings()).allMatch(ring -> ring.batchPercent() == null);
