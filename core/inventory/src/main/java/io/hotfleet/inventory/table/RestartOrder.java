@@ -94,8 +94,11 @@ final class RestartOrder {
     }
 
     private boolean namesServers(ColumnCells column) {
-        return !column.most(OrderCells::isStep)
-                && (column.isHeaded(OF_DEPENDENCIES) || column.most(names::namesServer));
+        boolean isOfDependencies = column.isHeaded(OF_DEPENDENCIES);
+        // Servers may have names such as step1.
+        return column.most(OrderCells::isStep)
+                ? isOfDependencies && column.most(names::namesServer)
+                : isOfDependencies || column.most(names::namesServer);
     }
 
     private Stream<Wait> waits(ColumnCells column) {

@@ -53,6 +53,12 @@ class WaitForTest {
     }
 
     @Test
+    void aServerWhoseNameLooksLikeAPositionIsStillWaitedFor() {
+        assertThat(pairs(applied(Policy.DEFAULT, "step1,", "step2,step1", "step3,step2")))
+                .containsExactlyInAnyOrder("step1>step2", "step2>step3");
+    }
+
+    @Test
     void aRowReplacesOnlyItsOwnWaits() {
         Policy live = applied(Policy.DEFAULT, TWO_APPLICATIONS);
 
