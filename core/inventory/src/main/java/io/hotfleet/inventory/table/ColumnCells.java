@@ -168,7 +168,11 @@ final class ColumnCells {
     }
 
     String example(String cell) {
-        return "\"%s\" (%s)".formatted(shortened(cell), listed(machines(cell).stream(), ", "));
+        return example(cell, machines(cell));
+    }
+
+    static String example(String cell, List<String> machines) {
+        return "\"%s\" (%s)".formatted(shortened(cell), listed(machines.stream(), ", "));
     }
 
     static String listed(Stream<String> items, String separator) {

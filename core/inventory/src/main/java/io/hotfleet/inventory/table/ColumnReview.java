@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -131,7 +132,7 @@ final class ColumnReview {
     }
 
     void row(String machine, Line line, @Nullable Window window) {
-        String group = line.cell(layout.index(Other.RING));
+        String group = line.cell(layout.index(Other.RING)).toLowerCase(Locale.ROOT);
         GroupWindow slot =
                 slots.computeIfAbsent(Arrays.asList(group, window), unused -> new GroupWindow(group, window));
         for (ColumnCells column : columns) {
@@ -143,7 +144,7 @@ final class ColumnReview {
         }
         domains.ifPresent(column -> column.row(machine, line, inventory.columns()));
         if (uses.containsValue(ColumnUse.ORDER)) {
-            order.row(machine, slot);
+            order.row(machine, slot, line.cell(layout.index(Other.CLUSTER)));
         }
     }
 
@@ -428,13 +429,15 @@ final class ColumnReview {
         Set<String> machines = new LinkedHashSet<>();
         for (ColumnCells column : withText) {
             int earlier = quotes.size();
-            Stream<String> cells = uses.get(column) == ColumnUse.ORDER
+            boolean isOrder = uses.get(column) == ColumnUse.ORDER;
+            Stream<String> cells = isOrder
                     ? order.notFollowed(column)
                     : Stream.concat(Remarks.restricting(column, partners::namesServer), withoutPartner(column));
             cells.distinct().filter(cell -> !isReported(column, cell)).forEach(cell -> {
                 String heading = quotes.size() == earlier ? column.heading() + " " : "";
-                quotes.add(quotes.size() < REMARKS_MAX ? heading + column.example(cell) : "");
-                machines.addAll(column.machines(cell));
+                List<String> rows = isOrder ? order.notFollowed(column, cell) : column.machines(cell);
+                quotes.add(quotes.size() < REMARKS_MAX ? heading + ColumnCells.example(cell, rows) : "");
+                machines.addAll(rows);
             });
         }
         if (!quotes.isEmpty()) {

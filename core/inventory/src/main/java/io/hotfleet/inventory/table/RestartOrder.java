@@ -11,6 +11,7 @@ import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.merge.InventoryFile;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ final class RestartOrder {
     private final InventoryFile inventory;
     private final PartnerCells names;
     private final Map<String, GroupWindow> slotOf = new LinkedHashMap<>();
+    private final Map<String, List<String>> nodesOf = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Integer> positions;
 
     RestartOrder(InventoryFile inventory, PartnerCells names) {
@@ -47,8 +49,12 @@ final class RestartOrder {
         this.positions = inventory.columns().positions();
     }
 
-    void row(String machine, GroupWindow slot) {
+    /// @param cluster empty for a stand-alone server
+    void row(String machine, GroupWindow slot, String cluster) {
         slotOf.put(machine, slot);
+        if (!cluster.isEmpty() && PartnerCells.isLabel(cluster)) {
+            nodesOf.computeIfAbsent(cluster, absent -> new ArrayList<>()).add(machine);
+        }
     }
 
     Optional<ColumnQuestion> question(ColumnCells column) {
@@ -81,16 +87,32 @@ final class RestartOrder {
 
     /// The cells that name an unknown server, or one in another ring or window.
     Stream<String> notFollowed(ColumnCells column) {
-        Predicate<String> followed = cell -> namesOnlyServers(cell)
-                && waits(column, cell)
-                        .allMatch(wait -> Objects.equals(slotOf.get(wait.first()), slotOf.get(wait.then())));
         return namesServers(column)
-                ? column.values().stream().filter(PartnerCells::isLabel).filter(followed.negate())
+                ? column.values().stream().filter(PartnerCells::isLabel).filter(cell -> !notFollowed(column, cell)
+                        .isEmpty())
                 : Stream.empty();
     }
 
+    /// The rows of such a cell. Others with the same cell may be in the right ring and window.
+    List<String> notFollowed(ColumnCells column, String cell) {
+        if (!namesOnlyServers(cell)) {
+            return column.machines(cell);
+        }
+        List<String> named = serversIn(cell);
+        return column.machines(cell).stream()
+                .filter(own -> named.stream().anyMatch(other -> !Objects.equals(slotOf.get(other), slotOf.get(own))))
+                .toList();
+    }
+
     private boolean namesOnlyServers(String cell) {
-        return LIST.splitAsStream(cell).allMatch(names::namesServer);
+        return LIST.splitAsStream(cell).noneMatch(item -> serversIn(item).isEmpty());
+    }
+
+    /// A cluster's name stands for its nodes.
+    private List<String> serversIn(String cell) {
+        Stream<String> nodes =
+                LIST.splitAsStream(cell).flatMap(item -> nodesOf.getOrDefault(item.strip(), List.of()).stream());
+        return Stream.concat(names.serversIn(cell).stream(), nodes).distinct().toList();
     }
 
     private boolean namesServers(ColumnCells column) {
@@ -107,7 +129,7 @@ final class RestartOrder {
 
     private Stream<Wait> waits(ColumnCells column, String cell) {
         boolean reversed = column.isHeaded(REVERSED) || cell.matches("(?is)(before|vor) .*");
-        return names.serversIn(cell).stream().flatMap(named -> column.machines(cell).stream()
+        return serversIn(cell).stream().flatMap(named -> column.machines(cell).stream()
                 .map(own -> reversed ? new Wait(own, named) : new Wait(named, own)));
     }
 

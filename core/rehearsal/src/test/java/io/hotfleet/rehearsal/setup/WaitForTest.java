@@ -59,6 +59,27 @@ class WaitForTest {
     }
 
     @Test
+    void aClusterCanBeNamedAndOnlyTheWaitsThatAreNotFollowedAreReported() {
+        String table = """
+                Name,OS,Cluster,Wait for,Patch group,Window
+                pg1,Windows Server 2025,data,,Prod,Sat 21:00-03:00
+                pg2,Windows Server 2025,data,,Prod,Sat 21:00-03:00
+                shop1,Windows Server 2025,,DATA,Prod,Sat 21:00-03:00
+                db1,Windows Server 2025,,,Prod,Sat 21:00-03:00
+                app1,Windows Server 2025,,db1,prod,Sat 21:00-03:00
+                mon1,Windows Server 2025,,db1,Prod,Sun 21:00-03:00
+                """;
+        Fleet fleet =
+                Setups.fleet(Setups.accepting(Setups.in("Europe/Vienna"), Setups.source("servers.csv", table)), table);
+
+        assertThat(pairs(fleet.policy())).containsExactlyInAnyOrder("pg1+pg2>shop1", "db1>app1");
+        assertThat(fleet.diagnostics())
+                .filteredOn(warning -> warning.message().contains("does not follow them"))
+                .singleElement()
+                .satisfies(warning -> assertThat(warning.machines()).containsExactly("mon1"));
+    }
+
+    @Test
     void aRowReplacesOnlyItsOwnWaits() {
         Policy live = applied(Policy.DEFAULT, TWO_APPLICATIONS);
 
