@@ -9,7 +9,9 @@ import io.hotfleet.assessment.monthly.PatchMonth;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -130,7 +132,9 @@ final class RestFleetUnderTest implements FleetUnderTest {
 
     @Override
     public void register(MachineGroup group) {
-        put("/groups", List.of(SpecBodies.body(group)));
+        // An omitted limit would keep its value.
+        GroupLimits defaults = new GroupLimits(MemberCount.ONE, MemberCount.of(0), false);
+        put("/groups", List.of(SpecBodies.body(group.stating(group.limits().over(defaults)))));
     }
 
     @Override
@@ -142,6 +146,10 @@ final class RestFleetUnderTest implements FleetUnderTest {
     public void register(MachineSpec machine) {
         names.add(machine.name());
         put("/machines", List.of(SpecBodies.body(machine)));
+        if (machine.domain() != null) {
+            // It is a fact, which no registration states.
+            reportFacts(names.size(), new Membership.Reported(List.of(), null, null, null, machine.domain()));
+        }
     }
 
     @Override

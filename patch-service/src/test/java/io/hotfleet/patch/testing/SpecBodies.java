@@ -2,6 +2,7 @@ package io.hotfleet.patch.testing;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.domain.cluster.LimitsBody;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Window;
@@ -58,11 +59,15 @@ public final class SpecBodies {
     }
 
     public static ObjectNode body(MachineGroup group) {
+        LimitsBody limits = LimitsBody.of(group.limits());
         return Api.JSON
                 .createObjectNode()
                 .put("group", group.name())
                 .put("kind", group.kind().word())
-                .putPOJO("machines", group.machines());
+                .putPOJO("machines", group.machines())
+                .putPOJO("maxUnavailable", limits.maxUnavailable())
+                .putPOJO("minAvailable", limits.minAvailable())
+                .put("proposed", limits.proposed());
     }
 
     public static ObjectNode body(MachineSpec machine) {
