@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// A proposed group with its check box.
 @NullMarked
-public record GroupChoice(GroupProposal proposal, boolean checked) {
+public record GroupChoice(GroupProposal offered, boolean checked) {
 
     /// A box that the user has seen stays as it was left.
     ///
@@ -25,6 +25,6 @@ public record GroupChoice(GroupProposal proposal, boolean checked) {
 
     /// As a request's `columns` lists it.
     String choice() {
-        return (checked ? GroupAnswers.ACCEPT : GroupAnswers.DECLINE) + proposal.name();
+        return (checked ? GroupAnswers.ACCEPT : GroupAnswers.DECLINE) + offered.name();
     }
 }
