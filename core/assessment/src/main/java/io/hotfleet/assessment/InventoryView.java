@@ -13,6 +13,7 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.LeftOut;
 import java.util.List;
 import java.util.Objects;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ public record InventoryView(
 
     /// A limit is a number, or a share such as `25%`.
     @JsonInclude(JsonInclude.Include.NON_NULL)
+    @Schema(name = "MachineGroup")
     public record InventoryGroup(
             String name,
             MachineGroup.Kind kind,
