@@ -21,7 +21,10 @@ record HostedFleets(Client client) {
     private static void restartHostsInTurn(StoredFleet fleet) {
         // The restarting host has reported OFFLINE. The fleet has no heartbeats, so only ONLINE ends that.
         String restarting = fleet.items("/changes").path(0).required("machine").asText();
-        fleet.call("POST", "/reports", "[{\"machine\": \"%s\", \"seq\": 2, \"outcome\": \"ONLINE\"}]".formatted(restarting));
+        fleet.call(
+                "POST",
+                "/reports",
+                "[{\"machine\": \"%s\", \"seq\": 2, \"outcome\": \"ONLINE\"}]".formatted(restarting));
 
         assertThat(fleet.carryOutCommandsOneAtATime()).containsExactlyInAnyOrder("host-1", "host-2");
 
