@@ -73,8 +73,8 @@ public record PatchNight(
 
     private static PatchNight of(UpdatePlan plan, Map<String, String> spellings, LocalDate date, List<Entry> entries) {
         List<String> names = distinctNames(entries.stream().sorted(Comparator.comparing(entry -> !entry.restart())));
-        Stream<String> groups = entries.stream().map(entry -> plan.patchGroups()
-                .getOrDefault(entry.name(), spellings.getOrDefault(entry.ring(), entry.ring())));
+        Stream<String> groups = entries.stream()
+                .map(entry -> plan.patchGroups().getOrDefault(entry.name(), spelled(entry.ring(), spellings)));
         return new PatchNight(
                 date,
                 names.size(),
@@ -84,6 +84,13 @@ public record PatchNight(
                 entries.stream().anyMatch(Entry::awaitsApproval),
                 entries.stream()
                         .anyMatch(entry -> entry.localStart().toLocalDate().isAfter(date)));
+    }
+
+    /// A ring that several groups share is named after all of them, with plus signs.
+    private static String spelled(String ring, Map<String, String> spellings) {
+        return Stream.of(ring.split("\\+", -1))
+                .map(group -> spellings.getOrDefault(group, group))
+                .collect(Collectors.joining("+"));
     }
 
     /// How many machines restart before the next morning, in windows that open after midnight. Only for a result of

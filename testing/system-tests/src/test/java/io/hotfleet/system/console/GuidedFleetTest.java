@@ -14,6 +14,8 @@ import com.microsoft.playwright.options.SelectOption;
 import io.hotfleet.system.access.Api;
 import io.hotfleet.system.integration.Workflow;
 import io.hotfleet.system.stack.SharedStack;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +87,12 @@ class GuidedFleetTest {
 
         assertThat(api.get(FLEET + "/inventory?ring=Test").findValuesAsText("machine"))
                 .contains("LDSTSTAPP05");
-        assertThat(api.get(FLEET + "/inventory?ring=Wave-3").findValuesAsText("machine"))
+        String ringOfWave3 = policy.path("rings").findValuesAsText("name").stream()
+                .filter(ring -> ring.contains("Wave-3"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(api.get(FLEET + "/inventory?ring=" + URLEncoder.encode(ringOfWave3, StandardCharsets.UTF_8))
+                        .findValuesAsText("machine"))
                 .contains("LDSERP07");
         assertThat(api.get(FLEET + "/inventory?limit=1000").findValuesAsText("machine"))
                 .doesNotContain("MANSCADA04", "LDSAPP90");
@@ -123,8 +130,9 @@ class GuidedFleetTest {
         assertThat(missing(page)).containsExactly("agents", "witnesses", "recipient", "imports", "resume");
 
         page.click("#witnesses a");
+        page.click("a:has-text('Record the witness')");
         page.selectOption("[name=witness]", "cloud");
-        press(page, "Save: files");
+        press(page, "Preview");
         assertThat(page.innerText("#changes")).contains("files", "Witness: cloud");
         press(page, "Save");
         assertThat(checklist(page)).containsExactly("agents", "recipient", "imports", "resume");

@@ -72,10 +72,16 @@ class SetupAndChoresTest {
 
         JsonNode policy = api.get("fleets/" + fleet + "/policy");
         assertThat(policy.has("hotpatchSchedule")).isEqualTo(locale.equals("de-DE"));
-        assertThat(policy.path("rings").findValuesAsText("name")).containsExactly("Test", "Pilot", "Prod", "Critical");
+        // In some zones, the last group would lose a window by waiting for the one before it, and shares its ring.
+        assertThat(String.join("+", policy.path("rings").findValuesAsText("name")))
+                .isEqualTo("Test+Pilot+Prod+Critical");
+        assertThat(policy.path("rings").findValuesAsText("name")).startsWith("Test", "Pilot");
         assertThat(policy.path("approvalRequired").asBoolean()).isTrue();
         assertThat(policy.path("zone").asText()).isEqualTo(zone);
-        assertThat(policy.path("ringWindows").path("Prod").asText()).startsWith("saturday 21:00");
+        assertThat(policy.path("ringWindows")
+                        .path(policy.at("/rings/2/name").asText())
+                        .asText())
+                .startsWith("saturday 21:00");
         List<JsonNode> controllers = api.get("fleets/" + fleet + "/plan?month="
                         + YearMonth.now(ZoneOffset.UTC).plusMonths(1))
                 .path("machines")
