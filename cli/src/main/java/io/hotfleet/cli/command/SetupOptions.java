@@ -236,8 +236,11 @@ final class SetupOptions {
         printGroups(proposal.proposedGroups(), details.isRequested() ? Integer.MAX_VALUE : GROUPS_SHOWN_MAX);
         ZoneId local = ZoneId.of(ScheduleText.zone(zone));
         proposal.notes().stream()
-                .filter(note -> !folded || DETAILS.stream().noneMatch(note::is))
+                .filter(note -> !folded || (DETAILS.stream().noneMatch(note::is) && !LateServerNotes.contains(note)))
                 .forEach(note -> Messages.print(note.text(Locale.ENGLISH, local)));
+        if (folded) {
+            LateServerNotes.line(proposal.notes()).ifPresent(Messages::print);
+        }
         // The prompt pace restarts pilots outside the windows of the tables.
         PaceLines.print(
                 proposal.paces().stream()

@@ -77,12 +77,19 @@ class FirstScreenTest {
 
         assertThat(lines.stream()
                         .filter(line -> !line.startsWith(" ") && !line.contains("These remarks"))
+                        // A weakened protection is never folded away, and counts towards no limit.
+                        .filter(line -> !line.contains("share the ring"))
                         .flatMap(line -> Stream.of(line.split(" ", -1))))
                 .hasSizeLessThanOrEqualTo(250);
+        assertThat(lines)
+                .anyMatch(line -> line.contains("share the ring"))
+                .anyMatch(line -> line.contains("will miss a first window") && line.contains("NF-HV03"));
         assertThat(String.join("\n", lines))
                 .contains("0-Pilot (6)", "NF-SCADA01", "Not in payroll week", "(NF-BKP01)", "next, run")
                 .doesNotContain("Next openings", "NF-WEB01");
-        assertThat(initOnTerminal("--all")).anyMatch(line -> line.contains("Next openings"));
+        assertThat(initOnTerminal("--all"))
+                .anyMatch(line -> line.contains("Next openings"))
+                .anyMatch(line -> line.contains("To make room for its late servers"));
         assertThat(initOnTerminal("--pace=prompt")).anyMatch(line -> line.contains("also updated and restarted"));
     }
 
