@@ -39,7 +39,7 @@ final class FileRelations {
                         servers,
                         clusters,
                         inventory.groups().stream()
-                                .map(InventoryView.InventoryGroup::group)
+                                .map(InventoryView.MachineGroup::group)
                                 .toList(),
                         policy)
                 .dependencies();

@@ -23,6 +23,10 @@ public record GroupChoice(GroupProposal offered, boolean checked) {
                 .toList();
     }
 
+    public String groupName() {
+        return offered.name();
+    }
+
     /// As a request's `columns` lists it.
     String choice() {
         return (checked ? GroupAnswers.ACCEPT : GroupAnswers.DECLINE) + offered.name();

@@ -3,7 +3,6 @@ package io.hotfleet.assessment;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.LimitsBody;
-import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Facts;
@@ -13,7 +12,6 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.LeftOut;
 import java.util.List;
 import java.util.Objects;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +24,7 @@ public record InventoryView(
         List<String> leftOut,
         List<String> warnings,
         List<InventoryCluster> clusters,
-        List<InventoryGroup> groups,
+        List<MachineGroup> groups,
         List<Placement> placements,
         List<String> allowOutages) {
     /// @param witness none | disk | file-share | cloud
@@ -49,19 +47,18 @@ public record InventoryView(
             @Nullable List<String> resourceIds,
             Facts facts) {}
 
-    /// A limit is a number, or a share such as `25%`.
+    /// A limit is a number, or a share such as `25%`. Generated clients know the schema by this record's name.
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    @Schema(name = "MachineGroup")
-    public record InventoryGroup(
+    public record MachineGroup(
             String name,
-            MachineGroup.Kind kind,
+            io.hotfleet.domain.cluster.MachineGroup.Kind kind,
             List<String> machines,
             @Nullable Object maxUnavailable,
             @Nullable Object minAvailable,
             @Nullable Boolean proposed) {
-        static InventoryGroup of(MachineGroup group) {
+        static MachineGroup of(io.hotfleet.domain.cluster.MachineGroup group) {
             GroupLimits limits = group.limits().withoutDefaults();
-            return new InventoryGroup(
+            return new MachineGroup(
                     group.name(),
                     group.kind(),
                     group.machines(),
@@ -70,8 +67,8 @@ public record InventoryView(
                     limits.proposed());
         }
 
-        public MachineGroup group() {
-            return new MachineGroup(
+        public io.hotfleet.domain.cluster.MachineGroup group() {
+            return new io.hotfleet.domain.cluster.MachineGroup(
                     name, kind, machines, new LimitsBody(maxUnavailable, minAvailable, proposed).limits());
         }
     }
@@ -101,7 +98,7 @@ public record InventoryView(
                 fleet.leftOut().stream().map(LeftOut::machine).toList(),
                 fleet.conflicts(),
                 clusters,
-                fleet.groups().stream().map(InventoryGroup::of).toList(),
+                fleet.groups().stream().map(MachineGroup::of).toList(),
                 fleet.policy().allPlacements(),
                 Objects.requireNonNullElse(fleet.policy().allowOutages(), List.of()));
     }
