@@ -23,8 +23,7 @@ function showView() {
     shown = 'start';
   }
   views.forEach(view => view.hidden = view.dataset.view !== shown);
-  document.getElementById('views').hidden = shown === 'start';
-  document.querySelectorAll('#views a').forEach(link => link.ariaCurrent = link.hash === `#${shown}` ? 'page' : null);
+  document.getElementById('back').hidden = shown === 'start';
   requestAnswer(shown);
   if (files.files.length && outdated.delete(shown)) {
     (shown === 'check' ? check : beginSetup)();

@@ -13,7 +13,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -41,7 +40,6 @@ class AuditResource {
     /// @param verification null unless it was asked for
     record Trail(
             String service,
-            Set<String> services,
             String fleet,
             String caller,
             Page<AuditEntry> page,
@@ -63,7 +61,6 @@ class AuditResource {
         long cursor = after.orElse(whole ? Math.max(0, head.number() - ENTRIES_SHOWN) : 0);
         return new Trail(
                 service,
-                services.keySet(),
                 fleet,
                 caller,
                 asked.audit(cursor, ENTRIES_SHOWN, Address.orNull(fleet), Address.orNull(caller)),

@@ -8,7 +8,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
@@ -19,9 +18,6 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
 class SettingsResource {
-    private static final List<String> SERVICES =
-            List.of("console", "licensing-service", "node-simulator", "patch-service");
-
     private final Map<String, Supplier<SettingsInForce>> settings;
 
     SettingsResource(
@@ -40,11 +36,11 @@ class SettingsResource {
                 patch::settings);
     }
 
-    record Settings(String service, List<String> services, SettingsInForce inForce) implements TemplateInstance {}
+    record Settings(String service, SettingsInForce inForce) implements TemplateInstance {}
 
     @GET
     public TemplateInstance show(@PathParam("service") String service) {
-        return new Settings(service, SERVICES, settings.get(service).get());
+        return new Settings(service, settings.get(service).get());
     }
 
     /// For whoever may read a service's trail: the console checks no token itself.

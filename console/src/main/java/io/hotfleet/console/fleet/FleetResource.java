@@ -20,7 +20,7 @@ import org.jboss.resteasy.reactive.RestForm;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The counts of one fleet, and pausing and resuming it.
+/// The counts and the work list of one fleet, and pausing and resuming it.
 @NullMarked
 @Path("/fleets/{fleet}")
 @Produces(MediaType.TEXT_HTML)
@@ -36,7 +36,7 @@ class FleetResource {
         this.rollouts = rollouts;
     }
 
-    record FleetSummary(String fleet, FleetOverview counts) implements TemplateInstance {}
+    record FleetSummary(String fleet, FleetOverview counts, List<WorkCard> work) implements TemplateInstance {}
 
     record Pausing(String fleet) implements TemplateInstance {}
 
@@ -46,7 +46,9 @@ class FleetResource {
     @GET
     @Path("summary")
     public TemplateInstance show(@PathParam("fleet") String fleet) {
-        return new FleetSummary(fleet, inventory.counts(fleet));
+        FleetOverview counts = inventory.counts(fleet);
+        return new FleetSummary(
+                fleet, counts, counts.remedies().stream().map(WorkCard::of).toList());
     }
 
     @GET

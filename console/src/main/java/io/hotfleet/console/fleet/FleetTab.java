@@ -5,18 +5,40 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// A fleet's tabs and their pages. A page `KEY` has the address `/fleets/{fleet}/KEY`, and the text `tabPage.KEY`.
+///
+/// The menus are limited to 18 entries, which `NavigationTest` counts. Make a new page a detail of the page on which a
+/// user needs it, and link it from there.
 @NullMarked
-public record FleetTab(String key, List<String> pages) {
-    private static final String MAP = "map";
+public record FleetTab(String key, List<MenuPage> pages) {
+    private static final String FIRST_PAGE = "map";
     private static final List<FleetTab> ALL = List.of(
-            new FleetTab(MAP, List.of(MAP)),
-            new FleetTab("plan", List.of("plan")),
-            new FleetTab("machines", List.of("machines", "summary", "work", "agents")),
-            new FleetTab("services", List.of("services")),
-            new FleetTab("rollouts", List.of("rollouts", "requests", "slots")),
-            new FleetTab("holds", List.of("holds", "blocks")),
-            new FleetTab("reports", List.of("report", "costs")),
-            new FleetTab("settings", List.of("policy", "schedules", "windows", "messages", "webhooks", "setup")));
+            tab(FIRST_PAGE, page(FIRST_PAGE, "rollouts", "requests", "slots")),
+            tab("plan", page("plan")),
+            tab("machines", page("machines"), page("summary"), page("holds", "blocks")),
+            tab("services", page("services")),
+            tab("reports", page("report", "costs")),
+            tab(
+                    "settings",
+                    page("policy"),
+                    page("schedules", "windows"),
+                    page("messages", "webhooks"),
+                    page("setup", "agents")));
+
+    /// @param details the pages that this one links to, and that no menu lists
+    public record MenuPage(String key, List<String> details) {
+        /// Below the fleet's address.
+        public String path() {
+            return key.equals(FIRST_PAGE) ? "" : "/" + key;
+        }
+
+        public boolean hasDetail(Object page) {
+            return details.contains(page.toString());
+        }
+
+        public boolean has(Object page) {
+            return key.equals(page.toString()) || hasDetail(page);
+        }
+    }
 
     @TemplateExtension(namespace = "tabs")
     public static List<FleetTab> all() {
@@ -25,10 +47,18 @@ public record FleetTab(String key, List<String> pages) {
 
     /// Of its first page, below the fleet's address.
     public String path() {
-        return key.equals(MAP) ? "" : "/" + pages.getFirst();
+        return pages.getFirst().path();
     }
 
     public boolean has(Object page) {
-        return pages.contains(page.toString());
+        return pages.stream().anyMatch(listed -> listed.has(page));
+    }
+
+    private static FleetTab tab(String key, MenuPage... pages) {
+        return new FleetTab(key, List.of(pages));
+    }
+
+    private static MenuPage page(String key, String... details) {
+        return new MenuPage(key, List.of(details));
     }
 }

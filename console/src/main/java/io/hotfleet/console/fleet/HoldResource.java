@@ -1,5 +1,6 @@
 package io.hotfleet.console.fleet;
 
+import io.hotfleet.api.BlockView;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.preview.ActionForm;
 import io.hotfleet.console.preview.Confirmations;
@@ -32,7 +33,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.RestQuery;
 
-/// What people and alerts keep from being updated.
+/// What people and alerts keep from being updated, and the updates that they have blocked.
 @Path("/fleets/{fleet}/holds")
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
@@ -47,13 +48,17 @@ class HoldResource {
         this.restraints = restraints;
     }
 
-    record HoldList(String fleet, Page<FleetHold> page, List<Freeze> freezes, String machine)
+    record HoldList(String fleet, Page<FleetHold> page, List<Freeze> freezes, List<BlockView> blocks, String machine)
             implements TemplateInstance {}
 
     @GET
     public TemplateInstance list(@PathParam("fleet") String fleet, @RestQuery String after, @RestQuery String machine) {
         return new HoldList(
-                fleet, restraints.holds(fleet, after), restraints.policy(fleet).allFreezes(), machine);
+                fleet,
+                restraints.holds(fleet, after),
+                restraints.policy(fleet).allFreezes(),
+                restraints.blocks(fleet).items(),
+                machine);
     }
 
     @POST

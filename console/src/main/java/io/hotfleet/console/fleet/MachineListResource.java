@@ -1,6 +1,5 @@
 package io.hotfleet.console.fleet;
 
-import io.hotfleet.api.FleetOverview;
 import io.hotfleet.api.MachinePage;
 import io.hotfleet.api.MachineRow;
 import io.hotfleet.console.page.CsvDownload;
@@ -113,8 +112,6 @@ class MachineListResource {
             boolean isFixUnknown)
             implements TemplateInstance {}
 
-    record WorkPage(String fleet, FleetOverview counts, List<WorkCard> work) implements TemplateInstance {}
-
     @GET
     @Path("machines")
     public TemplateInstance show(
@@ -181,14 +178,6 @@ class MachineListResource {
                                 one.hotpatches(),
                                 one.restarts(),
                                 !one.contact().equals("OFFLINE"))));
-    }
-
-    @GET
-    @Path("work")
-    public TemplateInstance work(@PathParam("fleet") String fleet) {
-        FleetOverview counts = inventory.counts(fleet);
-        return new WorkPage(
-                fleet, counts, counts.remedies().stream().map(WorkCard::of).toList());
     }
 
     @GET

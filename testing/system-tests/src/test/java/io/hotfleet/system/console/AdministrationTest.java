@@ -144,7 +144,9 @@ class AdministrationTest {
         page.navigate("/administration/settings/console");
         String own = page.innerText("tbody");
 
-        follow(page, "patch-service");
+        follow(page, "Administration");
+        page.click("[href='/administration/settings/patch-service']");
+        page.waitForURL("**/patch-service");
 
         assertThat(own).contains("hotfleet.patch.url");
         assertThat(page.innerText("tr:has-text('hotfleet.db.password')")).contains("hidden", "configured");

@@ -47,7 +47,7 @@ class ConsoleBench {
             "/fleets/large/machines/web-000010",
             "/fleets/large/machines?sort=VBS&order=DESCENDING",
             "/fleets/large",
-            "/fleets/large/work",
+            "/fleets/large/summary",
             "/fleets/large/costs",
             "/fleets/large/rollouts",
             "/fleets/large/rollouts/2025-10-windows-server-2025",

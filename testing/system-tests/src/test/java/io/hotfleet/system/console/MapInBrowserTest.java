@@ -75,11 +75,10 @@ class MapInBrowserTest {
     }
 
     @Test
-    void theMainMenuFindsAMachineInAnyFleet(Visitor visitor) {
+    void theHeaderFindsAMachineInAnyFleet(Visitor visitor) {
         page.navigate("/");
-        follow(page, "Search");
-        page.fill("[name=search]", "WEB-000500");
-        press(page, "Show");
+        page.fill("header [name=search]", "WEB-000500");
+        press(page, "Find");
 
         assertThat(page.innerText("main"))
                 .contains("counted: 1 machine", "web-000500")
@@ -92,7 +91,7 @@ class MapInBrowserTest {
         page.navigate("/fleets/counted");
         List<String> tabs = links(".tabs a");
 
-        assertThat(tabs).hasSize(8);
+        assertThat(tabs).hasSize(6);
         for (String tab : tabs) {
             assertThat(page.navigate(tab).status()).isEqualTo(200);
             assertThat(page.locator("nav a").allInnerTexts()).doesNotHaveDuplicates();

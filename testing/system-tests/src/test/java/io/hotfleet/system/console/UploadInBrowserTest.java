@@ -147,7 +147,8 @@ class UploadInBrowserTest {
         assertThat(Visitor.download(page, "Download CSV"))
                 .isEqualTo(run("plan", file, table, "--csv=-", "--month=" + PatchTuesday.nextMonth(Instant.now())));
         for (String view : List.of("nights", "savings", "failures", "check")) {
-            page.click("#views [href='#" + view + "']");
+            page.click("#back a");
+            page.locator("#setup [href='#" + view + "']").last().click();
             page.locator("[data-view=" + view + "] [data-page]").waitFor();
             assertThat(visitor.barriers(page, "answer-" + view)).isEmpty();
         }
@@ -255,11 +256,9 @@ class UploadInBrowserTest {
         page.navigate("/fleets");
         assertThat(machinesBehind("tr:has-text('fabrikam') [href$='status=ELIGIBLE']"))
                 .isEqualTo(106);
-        for (String address : new String[] {"/fleets/fabrikam/summary", "/fleets/fabrikam/work"}) {
-            page.navigate(address);
-            assertThat(machinesBehind("#eligibility .ELIGIBLE a")).isEqualTo(106);
-            everyCountMatchesItsList(address, ".facts a, .work a, td.figure a");
-        }
+        page.navigate("/fleets/fabrikam/summary");
+        assertThat(machinesBehind("#eligibility .ELIGIBLE a")).isEqualTo(106);
+        everyCountMatchesItsList("/fleets/fabrikam/summary", ".facts a, .work a, td.figure a");
         assertThat(page.request().get("/fleets/fabrikam/costs/clusters.csv").text())
                 .contains("\"hv\",\"4\"");
         page.navigate("/fleets/fabrikam/machines?search=CU-01&column=STATUS&column=TRACK&column=KB");
