@@ -200,6 +200,21 @@ class PaceTest {
     }
 
     @Test
+    void aWindowThatTwoProductsAwaitFromDifferentDaysIsNamedOnce() {
+        String file = """
+                defaults: {product: windows-server-2025, kb: up-to-date, window: "fourth saturday 22:00-04:00 UTC"}
+                servers:
+                  - {name: test, window: "thursday 20:00-23:00 UTC"}
+                  - "new-[1-6]"
+                  - {name: "old-[1-2]", product: windows-server-2022}
+                policy:
+                  rings: [{name: pilot, machines: [test], soak: 1d}, {name: broad, share: 100%}]
+                """;
+
+        assertThat(verdict(file)).containsOnlyOnce("for the maintenance window of");
+    }
+
+    @Test
     void aRehearsalExplainsWhyHotpatchingGainsNoTime() throws InterruptedException {
         Report report = new LocalRehearsal(
                         Rehearsal.of(WEEKLY).from("2026-02").to("2026-02").prepare())

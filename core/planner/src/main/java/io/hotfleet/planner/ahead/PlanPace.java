@@ -1,5 +1,7 @@
 package io.hotfleet.planner.ahead;
 
+import java.util.function.BinaryOperator;
+import java.util.LinkedHashMap;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
@@ -122,13 +124,17 @@ final class PlanPace {
 
     /// The longest wait on the way to the middle server, and the one on the way to the last.
     private @Nullable Text pace(List<Entry> timed, long from, int half) {
-        List<Message> causes = IntStream.of(half, timed.size())
+        // Two products can wait for the same opening, from different times on.
+        Map<List<Object>, Gap> byEnd = new LinkedHashMap<>();
+        IntStream.of(half, timed.size())
                 .filter(count -> count > 0 && count <= timed.size())
                 .mapToObj(count -> longestGap(timed.subList(0, count), from))
                 .flatMap(Optional::stream)
-                .map(gap -> cause(gap, timed))
-                .distinct()
-                .toList();
+                .forEach(gap -> byEnd.merge(
+                        List.of(start(gap.next()), ring(gap.next())),
+                        gap,
+                        BinaryOperator.maxBy(Comparator.comparingLong(Gap::minutes))));
+        List<Message> causes = byEnd.values().stream().map(gap -> cause(gap, timed)).distinct().toList();
         return causes.isEmpty() ? null : Text.of(Message.joined(CommonText.AND.of(), causes));
     }
 
