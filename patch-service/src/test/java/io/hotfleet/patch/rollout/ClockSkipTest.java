@@ -56,26 +56,6 @@ class ClockSkipTest {
         return new Rollout(null, 0, state, 0, 0, 1, new int[0], null, waiting, null, null, null, null);
     }
 
-    @ParameterizedTest
-    @CsvSource({"500, false, 500", "100, false, -1", "-1, false, -1", "500, true, -1"})
-    void skipsToTheEndOfAnotherProductsSoakUnlessTheUpdateIsSuspected(long review, boolean suspected, long end) {
-        Message why = Message.verbatim("another product");
-        Clearance clearance = new Clearance(
-                0,
-                Map.of(),
-                Map.of(),
-                Set.of(),
-                Set.of(),
-                suspected ? new Clearance.Suspicion(why, Set.of(), 0) : null,
-                minute(review),
-                new Clearance.RingWait(2, false, why),
-                false,
-                Map.of(),
-                Map.of());
-
-        assertThat(NextChange.awaitedSoakEnds(clearance, 100)).isEqualTo(minute(end));
-    }
-
     /// All at minute 100; -1 stands for never.
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """

@@ -252,6 +252,9 @@ public enum ProblemText implements MessageCode {
     DO_DECIDE_SUSPECT(
             "Resume the rollout if its update fixes the fault, or does not have it. Otherwise, leave it held.",
             "Setzen Sie den Rollout fort, wenn sein Update den Fehler behebt oder ihn nicht hat. Andernfalls lassen Sie ihn zurückgehalten."),
+    DO_AWAIT_TRIALS(
+            "The harmed machines try the new update first: {0}. If they stay healthy, the others follow by themselves. Resume only if the others cannot wait for that.",
+            "Die geschädigten Computer erproben das neue Update zuerst: {0}. Bleiben sie fehlerfrei, folgen die übrigen von selbst. Setzen Sie nur fort, wenn die übrigen darauf nicht warten können."),
     NO_PILOTS_LEFT(
             "The fleet has no pilot for this product, and none is appointed while the update is suspect.",
             "Die Flotte hat keinen Piloten für dieses Produkt, und solange das Update verdächtig ist, wird keiner bestimmt."),

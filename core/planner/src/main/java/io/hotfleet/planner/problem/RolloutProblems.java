@@ -1,5 +1,6 @@
 package io.hotfleet.planner.problem;
 
+import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
@@ -148,6 +149,18 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                 .orElse(this);
     }
 
+    /// A resume would skip the trial that can end the suspicion.
+    private Message forSuspicion() {
+        List<String> trying = new Suspicions(in, actions.get().all())
+                .awaitedTrials(rollout).stream()
+                        .map(number -> in.topology().machine(number).name())
+                        .sorted()
+                        .toList();
+        return trying.isEmpty()
+                ? Remedies.forWait(WaitCode.SUSPECTED_UPDATE)
+                : ProblemText.DO_AWAIT_TRIALS.of(ChangeWords.names(trying));
+    }
+
     private boolean isHeldForSuspicion() {
         return rollout.state() instanceof RolloutState.Held
                 && rollout.waiting() != null
@@ -209,7 +222,7 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                 deliberate ? ProblemKind.HELD : ProblemKind.STALLED,
                 code.name(),
                 because(waiting.message()),
-                Remedies.forWait(code));
+                code == WaitCode.SUSPECTED_UPDATE ? forSuspicion() : Remedies.forWait(code));
         Clearance.Suspicion suspicion = rollout.clearance().suspicion();
         return Optional.of(
                 switch (code) {

@@ -1,5 +1,7 @@
 package io.hotfleet.planner.progress;
 
+import java.util.Objects;
+import java.util.LinkedHashSet;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.time.Minutes;
@@ -104,6 +106,23 @@ public record Suspicions(LiveView in, Collection<Rollout> all) {
         }
         causes.removeIf(cause -> all.stream().anyMatch(one -> dismisses(one, cause, target)));
         return causes;
+    }
+
+    /// The harmed machines that end the rollout's suspicion by soaking a later update; empty if that is not enough.
+    public List<Integer> awaitedTrials(Rollout target) {
+        Set<Integer> awaited = new LinkedHashSet<>();
+        for (Cause cause : against(target)) {
+            // A cause that comes from another product lacks that product's trials.
+            List<Integer> trials = inherited(cause.source.key().product(), target.appeared()).stream()
+                    .filter(original -> Objects.equals(original.id, cause.id))
+                    .flatMap(original -> original.trials.stream())
+                    .toList();
+            if (trials.isEmpty()) {
+                return List.of();
+            }
+            awaited.addAll(trials);
+        }
+        return List.copyOf(awaited);
     }
 
     /// Whether an update that is out, or the next one after harm, has to stay with the pilots that the fleet has.

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.round;
 
+import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.progress.RolloutActions;
 import io.hotfleet.planner.restart.FleetHold;
@@ -59,7 +60,7 @@ public record NextChange(LiveContext in, List<Rollout> rollouts) {
     public long usefulSoakEnd() {
         return rollouts.stream()
                 .filter(NextChange::isActive)
-                .mapToLong(rollout -> Math.min(soakEnd(rollout), awaitedSoakEnds(rollout.clearance(), in.minute())))
+                .mapToLong(rollout -> Math.min(soakEnd(rollout), awaitedSoakEnd(rollout)))
                 .min()
                 .orElse(Minutes.NEVER);
     }
@@ -93,8 +94,13 @@ public record NextChange(LiveContext in, List<Rollout> rollouts) {
                 && !approved.contains(rollout.key().id().value());
         return rollouts.stream()
                 .filter(rollout -> !rollout.state().ended() && !rollout.state().undoes())
-                .anyMatch(unapproved.or(rollout ->
-                        !RolloutActions.of(in, rollout, rollouts).decisions().isEmpty()));
+                .anyMatch(unapproved.or(this::needsDecision));
+    }
+
+    private boolean needsDecision(Rollout rollout) {
+        boolean continuesAfterTrials = waitsFor(rollout, WaitCode.SUSPECTED_UPDATE) && awaitsTrials(rollout);
+        return !continuesAfterTrials
+                && !RolloutActions.of(in, rollout, rollouts).decisions().isEmpty();
     }
 
     /// A rollout that is held for another reason does not change the result.
@@ -109,10 +115,15 @@ public record NextChange(LiveContext in, List<Rollout> rollouts) {
                 && open.stream().allMatch(awaitsPerson.or(rollout -> rollout.state() instanceof RolloutState.Held));
     }
 
-    /// When a wait for pilots or for another product's ring ends. That product's rollout may have finished, so that it
-    /// no longer shows the soak. A suspected update waits for a person instead.
-    public static long awaitedSoakEnds(Clearance clearance, long minute) {
-        return clearance.suspicion() == null && clearance.review() > minute ? clearance.review() : Minutes.NEVER;
+    /// When a wait for pilots, for harmed machines or for another product's ring ends. That product's rollout may have
+    /// finished, so that it no longer shows the soak.
+    private long awaitedSoakEnd(Rollout rollout) {
+        boolean needsResume = rollout.clearance().suspicion() != null && !awaitsTrials(rollout);
+        return needsResume ? Minutes.NEVER : ahead(rollout.clearance().review());
+    }
+
+    private boolean awaitsTrials(Rollout rollout) {
+        return isActive(rollout) && !new Suspicions(in, rollouts).awaitedTrials(rollout).isEmpty();
     }
 
     private long holdEnd() {

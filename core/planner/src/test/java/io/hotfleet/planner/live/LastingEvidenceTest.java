@@ -1,5 +1,8 @@
 package io.hotfleet.planner.live;
 
+import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.round.NextChange;
+import io.hotfleet.domain.time.Minutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.message.Message;
@@ -53,6 +56,50 @@ class LastingEvidenceTest extends FleetStory {
         assertThat(updates()).containsExactly(MARCH_HOTPATCH, MARCH_HOTPATCH, BASELINE);
         settle(SOAK);
         assertThat(work()).containsExactly("s-2 " + MARCH_HOTPATCH);
+    }
+
+    @Test
+    void aTrialOnTheHarmedMachinesNeedsTimeAndNoDecision() {
+        tested(GATE);
+        work();
+        settle(SOAK);
+        finish("s-1");
+        crash("s-1");
+        settle();
+        steer(FEBRUARY).abort();
+        march();
+        assertThat(status(MARCH)).isEqualTo("HELD SUSPECTED_UPDATE");
+        assertThat(remedyOfSuspicion()).startsWith("The harmed machines try the new update first: s-1.");
+
+        NextChange next = NextChange.of(fleet.context());
+        assertThat(next.awaitsDecision()).isFalse();
+        assertThat(next.usefulSoakEnd()).isLessThan(Minutes.NEVER);
+        settle(Duration.ofMinutes(next.usefulSoakEnd() - fleet.context().minute()));
+        assertThat(work()).containsExactly("s-2 " + MARCH_HOTPATCH);
+    }
+
+    @Test
+    void anotherProductsUpdateOfTheHarmfulMonthNeedsADecision() {
+        crashBesideAnOlderProduct(CUMULATIVE);
+        assertThat(remedyOfSuspicion()).startsWith("Resume the rollout if");
+        assertThat(NextChange.of(fleet.context()).usefulSoakEnd()).isEqualTo(Minutes.NEVER);
+    }
+
+    @Test
+    void aSimulatedClockSkipsToTheEndOfAnotherProductsSoak() {
+        tested(AUTO);
+        older("old", null);
+        work();
+        assertThat(NextChange.of(fleet.context()).usefulSoakEnd()).isLessThan(Minutes.NEVER);
+        settle(Duration.ofMinutes(NextChange.of(fleet.context()).usefulSoakEnd() - fleet.context().minute()));
+        assertThat(work()).anyMatch(command -> command.startsWith("old "));
+    }
+
+    private String remedyOfSuspicion() {
+        return remedy(Problems.of(fleet.context()).stream()
+                .filter(problem -> problem.id().equals("SUSPECTED_UPDATE"))
+                .findFirst()
+                .orElseThrow());
     }
 
     @Test
