@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.round.NextChange;
 import io.hotfleet.planner.wait.WaitCode;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,7 +1,5 @@
 package io.hotfleet.planner.ahead;
 
-import java.util.function.BinaryOperator;
-import java.util.LinkedHashMap;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
@@ -23,10 +21,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -134,7 +134,8 @@ final class PlanPace {
                         List.of(start(gap.next()), ring(gap.next())),
                         gap,
                         BinaryOperator.maxBy(Comparator.comparingLong(Gap::minutes))));
-        List<Message> causes = byEnd.values().stream().map(gap -> cause(gap, timed)).distinct().toList();
+        List<Message> causes =
+                byEnd.values().stream().map(gap -> cause(gap, timed)).distinct().toList();
         return causes.isEmpty() ? null : Text.of(Message.joined(CommonText.AND.of(), causes));
     }
 

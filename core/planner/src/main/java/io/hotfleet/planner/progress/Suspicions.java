@@ -1,7 +1,5 @@
 package io.hotfleet.planner.progress;
 
-import java.util.Objects;
-import java.util.LinkedHashSet;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.time.Minutes;
@@ -13,7 +11,9 @@ import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveView;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,11 +1,10 @@
 package io.hotfleet.planner.round;
 
-import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.progress.RolloutActions;
+import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.restart.Restraints;
-import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
@@ -123,7 +122,8 @@ public record NextChange(LiveContext in, List<Rollout> rollouts) {
     }
 
     private boolean awaitsTrials(Rollout rollout) {
-        return isActive(rollout) && !new Suspicions(in, rollouts).awaitedTrials(rollout).isEmpty();
+        return isActive(rollout)
+                && !new Suspicions(in, rollouts).awaitedTrials(rollout).isEmpty();
     }
 
     private long holdEnd() {

@@ -1,19 +1,19 @@
 package io.hotfleet.planner.live;
 
-import io.hotfleet.planner.problem.Problems;
-import io.hotfleet.planner.round.NextChange;
-import io.hotfleet.domain.time.Minutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.round.NextChange;
 import io.hotfleet.planner.topology.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
@@ -91,7 +91,8 @@ class LastingEvidenceTest extends FleetStory {
         older("old", null);
         work();
         assertThat(NextChange.of(fleet.context()).usefulSoakEnd()).isLessThan(Minutes.NEVER);
-        settle(Duration.ofMinutes(NextChange.of(fleet.context()).usefulSoakEnd() - fleet.context().minute()));
+        settle(Duration.ofMinutes(
+                NextChange.of(fleet.context()).usefulSoakEnd() - fleet.context().minute()));
         assertThat(work()).anyMatch(command -> command.startsWith("old "));
     }
 
