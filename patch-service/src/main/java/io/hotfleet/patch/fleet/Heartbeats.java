@@ -30,7 +30,11 @@ public final class Heartbeats {
             where fleet = $1 and machine = any($2) order by machine
             on conflict (fleet, machine) do update
               set seen_ms = excluded.seen_ms, back = h.back or h.awaited or h.seen_ms < 0, offline_seq = null,
-                restarting = false
+                restarting = false,
+                contact_since_ms = case
+                  when excluded.seen_ms - h.seen_ms
+                    < (select heartbeat_seconds * 1000::bigint from live_fleet where fleet = $1) then h.contact_since_ms
+                  else excluded.seen_ms end
             where case
               when h.seen_ms > 0 or h.offline_seq is null then excluded.seen_ms > abs(h.seen_ms)
               when ($4::int[])[width_bucket(h.machine, $2::int[])] >= 0

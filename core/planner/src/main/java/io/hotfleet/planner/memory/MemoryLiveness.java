@@ -4,6 +4,7 @@ import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.state.Liveness;
 import io.hotfleet.planner.topology.Topology;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,6 +42,10 @@ final class MemoryLiveness implements Liveness {
     private static final class Row {
         final int machine;
         long seenMs;
+
+        /// Since when it has been seen without being down or silent.
+        long contactSinceMs;
+
         boolean down;
         boolean awaited;
 
@@ -85,6 +90,9 @@ final class MemoryLiveness implements Liveness {
             if (row.awaited || row.down) {
                 back.put(machine, row);
             }
+            if (row.down || row.seenMs <= fleet.silentBefore(real)) {
+                row.contactSinceMs = real.toEpochMilli();
+            }
             row.offlineSeq = 0;
             row.restarting = false;
             set(row, real.toEpochMilli(), false);
@@ -104,11 +112,13 @@ final class MemoryLiveness implements Liveness {
         listeningSinceMs = real.toEpochMilli();
     }
 
-    boolean seenAfter(String machine, Instant real) {
+    /// @param contact how long it must have been seen without a gap by then
+    boolean seenAfter(String machine, Instant real, Duration contact) {
         return registry.topology()
                 .find(machine)
                 .map(member -> rows.get(member.number()))
                 .filter(row -> !row.down && row.seenMs > real.toEpochMilli())
+                .filter(row -> row.seenMs - row.contactSinceMs >= contact.toMillis())
                 .isPresent();
     }
 

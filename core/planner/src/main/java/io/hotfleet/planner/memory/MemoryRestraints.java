@@ -8,6 +8,7 @@ import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.state.HoldStore;
 import io.hotfleet.planner.wait.Obstacle;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -135,12 +136,15 @@ final class MemoryRestraints implements HoldStore {
     public void expire(Instant real, boolean heartbeats, long minute) {
         boolean holdEnded = holds.values()
                 .removeIf(hold -> hold.until() != null && !hold.until().isAfter(real));
-        boolean slotEnded = heartbeats
-                && slots.expire(
-                        slot -> !slot.until().isAfter(real) && liveness.seenAfter(slot.machine(), slot.until()));
+        boolean slotEnded = heartbeats && slots.expire(slot -> hasExpired(slot, real));
         if (holdEnded || slotEnded) {
             wake(minute);
         }
+    }
+
+    private boolean hasExpired(RestartSlot slot, Instant real) {
+        Duration contact = slot.holder().equals(RestartSlot.AGENT) ? RestartSlot.CONTACT_BEFORE_EXPIRY : Duration.ZERO;
+        return !slot.until().isAfter(real) && liveness.seenAfter(slot.machine(), slot.until(), contact);
     }
 
     @Override

@@ -25,6 +25,10 @@ public record RestartSlot(
     /// How long a slot is kept for a machine that says it is not finished.
     public static final Duration EXTENSION = Duration.ofHours(4);
 
+    /// How long a machine must have sent heartbeats without a gap before its agent's slot can expire. An agent that was
+    /// cut off could not extend its slot, and its first heartbeat arrives before the report of its failing check.
+    public static final Duration CONTACT_BEFORE_EXPIRY = Duration.ofMinutes(30);
+
     public RestartSlot(String machine, String holder, Instant granted, Instant until) {
         this(machine, holder, granted, until, null);
     }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface RestraintStore extends StateReader.RestraintReader {
 
-    /// Removes expired holds, and expired slots whose machine has been seen since, and then calls [#wake].
+    /// Removes expired holds, and expired slots whose machine has been seen since, and then calls [#wake]. An agent's
+    /// slot also waits for [io.hotfleet.planner.restart.RestartSlot#CONTACT_BEFORE_EXPIRY].
     ///
     /// @param heartbeats whether machines that are down are noticed; otherwise slots stay
     void expire(Instant real, boolean heartbeats, long minute);

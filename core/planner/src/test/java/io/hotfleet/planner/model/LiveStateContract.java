@@ -229,7 +229,7 @@ public abstract class LiveStateContract {
         run(in -> {
             SlotStore slots = in.state().slots();
             slots.put(1, new RestartSlot("c-1", "cau", in.real(), in.real().plusSeconds(60)));
-            slots.put(2, new RestartSlot("s-3", "agent", in.real(), in.real().plusSeconds(60)));
+            slots.put(2, new RestartSlot("s-3", "tool", in.real(), in.real().plusSeconds(60)));
             slots.extend(List.of("s-3", "s-4"), in.real().plusSeconds(90));
             slots.extend(List.of("s-3"), in.real());
             assertThat(slots.find("s-3").map(RestartSlot::until))
@@ -243,6 +243,24 @@ public abstract class LiveStateContract {
         });
         pass(2);
         assertThat(afterExpiry().slots()).containsOnlyKeys(2);
+        beat(List.of(3), 0);
+        assertThat(afterExpiry().slots()).isEmpty();
+    }
+
+    @Test
+    public void anAgentsSlotExpiresOnlyAfterHalfAnHourOfHeartbeatsWithoutAGap() {
+        start();
+        run(in -> in.state()
+                .slots()
+                .put(2, new RestartSlot("s-3", "agent", in.real(), in.real().plusSeconds(60))));
+        for (int gap : List.of(300, 10)) {
+            pass(gap);
+            for (int minute = 0; minute < 30; minute += 2) {
+                beat(List.of(3), 0);
+                assertThat(afterExpiry().slots()).containsOnlyKeys(2);
+                pass(2);
+            }
+        }
         beat(List.of(3), 0);
         assertThat(afterExpiry().slots()).isEmpty();
     }

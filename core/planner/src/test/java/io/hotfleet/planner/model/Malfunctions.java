@@ -47,8 +47,27 @@ final class Malfunctions {
                             simulation.agents.returnToSnapshot(pilot);
                             simulation.round();
                         });
-            default -> {}
+            default -> loseContactWhileChecksFail(simulation);
         }
+    }
+
+    private void loseContactWhileChecksFail(Simulation simulation) {
+        List<Machine> failing = world.machines.stream()
+                .filter(one -> world.heartbeats && one.awaitsRole && one.isUp() && hasSlot(one))
+                .toList();
+        if (failing.isEmpty()) {
+            return;
+        }
+        simulation.outageUntilFirstHeartbeats();
+        for (Machine machine : failing) {
+            Violation.check(hasSlot(machine), "a failing check keeps its slot through a loss of contact", machine);
+            world.coverage.judged(Coverage.Rule.SLOT_AFTER_LOST_CONTACT);
+        }
+        simulation.passUntil(world.now + 1);
+    }
+
+    private boolean hasSlot(Machine machine) {
+        return world.fleet.with(in -> in.state().slots().find(machine.name).isPresent());
     }
 
     /// Returns what the agent reports. For some machines that is a peer's trouble, which is no evidence.

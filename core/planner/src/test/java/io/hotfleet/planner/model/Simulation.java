@@ -7,6 +7,7 @@ import io.hotfleet.planner.intake.NotOffered;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.RestartCause;
+import io.hotfleet.planner.restart.RestartSlot;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -175,6 +176,15 @@ final class Simulation {
         world.restartService();
         round();
         passUntil(world.now + 1);
+    }
+
+    /// An outage that outlasts every lease, after which heartbeats arrive before the agents' reports.
+    void outageUntilFirstHeartbeats() {
+        world.log("the service is down until the slots have expired, and then gets heartbeats");
+        move(RestartSlot.EXTENSION.toMinutes() + 60);
+        world.restartService();
+        agents.heartbeats();
+        round();
     }
 
     /// Once the fleet has come to rest, a new leader that wakes every unit must find nothing more to do.

@@ -49,7 +49,8 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
               slots as (
                 delete from slot s where fleet = $1 and until <= $2 and $3 and until < (
                   select to_timestamp(h.seen_ms / 1000.0) from machine m join heartbeat h using (fleet, machine)
-                  where m.fleet = $1 and m.name = s.machine) returning 1)
+                  where m.fleet = $1 and m.name = s.machine
+                    and (s.holder <> $4 or h.seen_ms - h.contact_since_ms >= $5)) returning 1)
             select from holds union all select from slots""";
     private static final String WAKE_ALL = "update unit set due = $2 where fleet = $1 and (due is null or due > $2)";
     private static final String WAKE_UNITS = WAKE_ALL + " and unit = any ($3)";
@@ -192,7 +193,11 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
     @Override
     public void expire(Instant real, boolean heartbeats, long minute) {
         BooleanSupplier missed = new AlertHeartbeatTables(transaction, fleet).takeMissed(real);
-        if (transaction.rows(EXPIRE, fleet, Sql.time(real), heartbeats).size() > 0) {
+        long contactMs = RestartSlot.CONTACT_BEFORE_EXPIRY.toMillis();
+        if (transaction
+                        .rows(EXPIRE, fleet, Sql.time(real), heartbeats, RestartSlot.AGENT, contactMs)
+                        .size()
+                > 0) {
             wake(minute);
         }
         if (missed.getAsBoolean()) {
