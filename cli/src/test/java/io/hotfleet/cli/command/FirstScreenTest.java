@@ -89,7 +89,10 @@ class FirstScreenTest {
                 .doesNotContain("Next openings", "NF-WEB01");
         assertThat(initOnTerminal("--all"))
                 .anyMatch(line -> line.contains("Next openings"))
-                .anyMatch(line -> line.contains("To make room for its late servers"));
+                .anyMatch(line -> line.contains("Updated on") && line.contains("NF-HV03"))
+                .anyMatch(line -> line.contains("change the window"))
+                .as("a second remedy for those windows")
+                .noneMatch(line -> line.contains("To make room") || line.contains("To avoid the wait"));
         assertThat(initOnTerminal("--pace=prompt")).anyMatch(line -> line.contains("also updated and restarted"));
     }
 

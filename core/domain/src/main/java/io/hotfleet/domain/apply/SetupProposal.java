@@ -77,6 +77,11 @@ public record SetupProposal(
         diagnostics = Objects.requireNonNullElse(diagnostics, List.of());
     }
 
+    /// Whether the notes name servers that miss their first window.
+    public boolean hasLateServers() {
+        return notes.stream().anyMatch(note -> note.is(SetupText.LATER_THAN_FIRST_WINDOW));
+    }
+
     /// Something that can be left out of the fleet. To change that, add its `choice` to the request's `columns`,
     /// after `leaveOut=` or `keep=`.
     ///

@@ -94,6 +94,21 @@ public record LostReleases(
         return Diagnostic.of(DiagnosticCode.RINGS_LOSE_RELEASES, cause, remedy).about(machines(topology));
     }
 
+    /// Whether a warning is a [#diagnostic] whose remedy changes this window.
+    public static boolean changes(Diagnostic warning, MaintenanceWindow window) {
+        return warning.messages().values().stream()
+                .anyMatch(text -> moves(text, Window.of(window).words()));
+    }
+
+    private static boolean moves(Message remedy, Message window) {
+        if (remedy.is(MonthText.MOVE_WINDOW)) {
+            // After the ring comes the present window, which may have a name.
+            return remedy.arguments().get(1) instanceof Message from
+                    && (from.equals(window) || from.arguments().contains(window));
+        }
+        return remedy.arguments().stream().anyMatch(part -> part instanceof Message step && moves(step, window));
+    }
+
     /// The freezes that touch the releases of some months, and the machines that lose a release only because of them.
     /// A freeze is intended and ends, so it is no fault of the policy.
     public static List<Diagnostic> toFreezes(

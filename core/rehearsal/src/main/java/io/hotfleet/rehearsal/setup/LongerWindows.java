@@ -4,6 +4,7 @@ import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.MaintenanceWindow.Rule;
 import io.hotfleet.domain.fleet.MaintenanceWindow.Span;
+import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
@@ -23,7 +24,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Finds by how much windows must grow so that late servers fit in. The engine begins work as early as it can, so one
-/// plan with much longer windows shows how much of them it needs.
+/// plan with much longer windows shows how much of them it needs. The advice leaves room for every update of the night
+/// to take its longest time.
 final class LongerWindows {
     private static final int MORE_MINUTES_MAX = 12 * 60;
     private static final int STEP_MINUTES = 15;
@@ -59,8 +61,10 @@ final class LongerWindows {
                 needed.merge(before.window(), fits ? 0 : TOO_MUCH, Math::max);
             }
             // A late server may follow others that move beyond the present end too.
+            List<Span> busy = busyTimes(trial.get());
             inThose.forEach((server, before) -> Optional.ofNullable(tried.get(server))
-                    .ifPresent(after -> needed.merge(before.window(), overhang(before.window(), after), Math::max)));
+                    .map(after -> Math.min(MORE_MINUTES_MAX, overhang(before.window(), after, busy)))
+                    .ifPresent(minutes -> needed.merge(before.window(), minutes, Math::max)));
         }
         List<Message> notes = new ArrayList<>();
         needed.forEach((window, minutes) -> notes.add(note(window, minutes)));
@@ -69,7 +73,7 @@ final class LongerWindows {
 
     private static Message note(MaintenanceWindow window, long minutes) {
         Message words = Window.of(window).words();
-        if (minutes > MORE_MINUTES_MAX) {
+        if (minutes == TOO_MUCH) {
             return SetupText.LONGER_WINDOW_FAILS.of(words, Duration.ofMinutes(MORE_MINUTES_MAX));
         }
         long steps = Math.max(1, Math.ceilDiv(minutes, STEP_MINUTES));
@@ -84,12 +88,36 @@ final class LongerWindows {
         };
     }
 
-    /// The engine begins an update only if it would end within the window even in its longest time.
-    private static long overhang(MaintenanceWindow present, Visit tried) {
-        long start = PlannedMonth.start(tried.entry());
-        int seconds = Math.toIntExact((PlannedMonth.end(tried.entry()) - start) * SECONDS_A_MINUTE);
-        long longest = Math.ceilDiv(new Assumptions.Span(seconds, false).longestSeconds(), SECONDS_A_MINUTE);
-        return start + longest - present.at(tried.planned().start()).end();
+    /// The engine begins an update only if it would end within the window even in its longest time. The start is later
+    /// if the work before it is slow, whereas soaks keep their length.
+    private static long overhang(MaintenanceWindow present, Visit tried, List<Span> busy) {
+        long opening = tried.planned().start();
+        long end = PlannedMonth.end(tried.entry());
+        long work = busy.stream()
+                .mapToLong(span -> Math.max(0, Math.min(span.end(), end) - Math.max(span.start(), opening)))
+                .sum();
+        return end + longest(work) - work - present.at(opening).end();
+    }
+
+    private static long longest(long usualMinutes) {
+        int seconds = Math.toIntExact(usualMinutes * SECONDS_A_MINUTE);
+        return Math.ceilDiv(new Assumptions.Span(seconds, false).longestSeconds(), SECONDS_A_MINUTE);
+    }
+
+    /// The times in which any server is being updated, without overlaps.
+    private static List<Span> busyTimes(PlannedMonth month) {
+        List<Span> busy = new ArrayList<>();
+        for (Entry entry : month.plan().timed()) {
+            long start = PlannedMonth.start(entry);
+            long end = PlannedMonth.end(entry);
+            if (!busy.isEmpty() && start <= busy.getLast().end()) {
+                Span last = busy.removeLast();
+                busy.add(new Span(last.start(), Math.max(last.end(), end)));
+            } else {
+                busy.add(new Span(start, end));
+            }
+        }
+        return busy;
     }
 
     private static Fleet withLongerWindows(Fleet fleet, Map<String, Visit> servers) {

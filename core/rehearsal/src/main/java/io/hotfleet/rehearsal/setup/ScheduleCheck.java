@@ -2,8 +2,10 @@ package io.hotfleet.rehearsal.setup;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.planner.ring.LostReleases;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +86,11 @@ final class ScheduleCheck {
                 .flatMap(first -> first.plan().diagnostics().stream())
                 .filter(Diagnostic::comesFirst)
                 .toList();
+    }
+
+    /// Whether the warning on lost releases advises a change of this window.
+    boolean hasRemedyFor(MaintenanceWindow window) {
+        return alerts().stream().anyMatch(alert -> LostReleases.changes(alert, window));
     }
 
     /// The servers that some release does not reach before the next one.

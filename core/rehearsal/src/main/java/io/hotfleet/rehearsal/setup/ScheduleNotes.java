@@ -80,8 +80,10 @@ final class ScheduleNotes {
                     months.stream().filter(month -> !month.late().isEmpty()).count()));
         }
         notes.addAll(delays(late));
-        notes.addAll(remediesForPilots(late));
+        notes.addAll(remediesForPilots(
+                late.stream().filter(one -> lacksRemedy(one.visit())).toList()));
         notes.addAll(LongerWindows.advised(check, month -> month.late().stream()
+                .filter(this::lacksRemedy)
                 .filter(visit -> needsLongerWindow(new Late(month, visit, reason(visit))))
                 .toList()));
         months.getFirst().plan().machines().stream()
@@ -96,6 +98,11 @@ final class ScheduleNotes {
                     SetupText.SCHEDULE_KEPT.of(Minutes.instant(months.getFirst().release())));
         }
         return notes;
+    }
+
+    /// `apply` and `plan` repeat the warning on lost releases, so its remedy is the only one for a window.
+    private boolean lacksRemedy(Visit visit) {
+        return !check.hasRemedyFor(visit.window());
     }
 
     private SetupText reason(Visit visit) {

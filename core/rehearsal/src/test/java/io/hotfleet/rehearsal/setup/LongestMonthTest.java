@@ -8,6 +8,8 @@ import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.List;
@@ -111,18 +113,34 @@ class LongestMonthTest {
         assertThat(nights.get("blank-b")).isEqualTo(nights.get("app1"));
     }
 
-    /// Five nodes need four updates of 58 minutes, four soaks of 30, and 87 minutes of room for the last.
+    /// Five nodes need five updates of up to 90 minutes and four soaks of 30. If the first four take their usual hour,
+    /// 04:30 is enough.
     @Test
-    void theAdvisedWindowIsTheShortestThatHelps() {
+    void theAdvisedWindowHasRoomForSlowUpdates() {
         String table = HEAD + rows("db#,Live," + NIGHT + ",dbs,,", 5);
 
         assertThat(notes(table))
                 .anyMatch(note -> note.contains("in 12 of the next twelve months"))
                 .anyMatch(note -> note.matches("Updated on 23 Jan.*16 Jan.*cluster or group take turns.*: db\\d"))
                 .anyMatch(
-                        note -> note.contains("saturday 21:00-03:00") && note.contains("end 1 hour 30 minutes later"));
+                        note -> note.contains("saturday 21:00-03:00") && note.contains("end 3 hours 30 minutes later"));
         assertThat(notes(table.replace("-03:00", "-04:15"))).anyMatch(note -> note.startsWith("Updated on"));
-        assertThat(notes(table.replace("-03:00", "-04:30"))).noneMatch(note -> note.startsWith("Updated on"));
+        assertThat(propose(table).hasLateServers()).isTrue();
+        assertThat(propose(table.replace("-03:00", "-04:30")).hasLateServers()).isFalse();
+        assertThat(slowNights(table.replace("-03:00", "-04:30"))).contains(24);
+        assertThat(slowNights(table.replace("-03:00", "-06:30"))).containsOnly(14, 17);
+    }
+
+    @Test
+    void aWindowThatLosesReleasesHasOnlyTheRemedyOfThatWarning() {
+        String table = HEAD + rows("db#,Live,3rd Sat 21:00-03:00,dbs,,", 5) + rows("fs#,Live,Sun 21:00-03:00,fss,,", 5);
+
+        assertThat(propose(table).diagnostics().getFirst().message()).containsPattern("change the window .*saturday");
+        assertThat(notes(table))
+                .filteredOn(note -> note.startsWith("To make room"))
+                .singleElement()
+                .asString()
+                .contains("sunday 21:00-03:00");
     }
 
     @Test
@@ -131,7 +149,7 @@ class LongestMonthTest {
 
         assertThat(notes(table))
                 .anyMatch(note -> note.contains("because a host takes turns"))
-                .anyMatch(note -> note.contains("end 45 minutes later"));
+                .anyMatch(note -> note.contains("end 1 hour 15 minutes later"));
         assertThat(notes(table.replace("-23:00", "-23:30"))).anyMatch(note -> note.startsWith("Updated on"));
         assertThat(notes(table.replace("-23:00", "-23:45"))).noneMatch(note -> note.startsWith("Updated on"));
     }
@@ -177,6 +195,19 @@ class LongestMonthTest {
     private static List<String> notes(String table) {
         return propose(table).notes().stream()
                 .map(note -> note.text(Locale.ENGLISH, ZONE))
+                .toList();
+    }
+
+    /// The days of October on which windows are used if all work takes half as long again as usual.
+    private static List<Integer> slowNights(String table) {
+        String file = propose(table).fleetFile()
+                + "\nassumptions: {cumulativeInstall: {fixed: 2250s}, restart: {fixed: 12m}}\n";
+        Fleet slow = FleetReader.read(
+                List.of(Setups.source("servers.csv", table), Setups.source("fleet.yaml", file)),
+                true,
+                VendorFiles.shipped().images());
+        return Setups.plan(slow, OCTOBER).timed().stream()
+                .map(entry -> entry.night().getDayOfMonth())
                 .toList();
     }
 
