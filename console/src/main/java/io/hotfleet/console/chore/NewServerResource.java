@@ -10,6 +10,7 @@ import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.console.rehearsal.AppliedFiles;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
@@ -47,6 +48,10 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 class NewServerResource {
     private static final String CONTROLLER = "domain-controller";
+
+    /// The domains of further controllers are known only from their names and groups.
+    private static final int DOMAIN_QUERIES_MAX = 100;
+
     private static final Map<String, Product> PRODUCTS = products();
     private static final List<String> SYSTEMS = List.copyOf(PRODUCTS.keySet());
 
@@ -73,6 +78,7 @@ class NewServerResource {
             @Nullable String name,
             @Nullable String system,
             @Nullable String roles,
+            @Nullable String domain,
             @Nullable String ring,
             @Nullable String window) {}
 
@@ -82,7 +88,7 @@ class NewServerResource {
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery @Nullable String name) {
         Policy policy = edits.policy(fleet);
-        Server form = new Server(name, null, null, policy.ringName(policy.broadRing()), null);
+        Server form = new Server(name, null, null, null, policy.ringName(policy.broadRing()), null);
         return new NewServer(fleet, form, SYSTEMS, SelectionResource.rings(policy), Rejection.NONE);
     }
 
@@ -93,6 +99,7 @@ class NewServerResource {
                 submitted.getFirst("name"),
                 submitted.getFirst("system"),
                 submitted.getFirst("roles"),
+                submitted.getFirst("domain"),
                 submitted.getFirst("ring"),
                 submitted.getFirst("window"));
         Policy policy = edits.policy(fleet);
@@ -120,7 +127,12 @@ class NewServerResource {
         Window window =
                 Address.orNull(form.window) == null && policy.windowOfRing(ring) != null ? null : window(form, policy);
         List<String> roles = roles(form);
-        List<Edits.Group> groups = roles.contains(CONTROLLER) ? groupsOfControllers(fleet, name) : List.of();
+        String domain = Address.orNull(form.domain);
+        if (domain != null && !HostName.isValid(domain)) {
+            throw ProblemException.invalid("/domain", "must be " + HostName.ACCEPTED);
+        }
+        List<Edits.Group> groups =
+                roles.contains(CONTROLLER) ? controllerGroups(fleet).joinedBy(name, domain) : List.of();
         Edits.MachineEdit move =
                 policy.rings().size() > 1 ? new Edits.MachineEdit(List.of(name), form.ring, null) : null;
 
@@ -189,24 +201,23 @@ class NewServerResource {
         return byName;
     }
 
-    /// Its domain and site are unknown, so a new controller joins every group of controllers.
-    private List<Edits.Group> groupsOfControllers(String fleet, String name) {
-        List<String> others = inventory.machines(fleet, Map.of("role", CONTROLLER, "limit", "1000")).items().stream()
-                .map(MachineRow::machine)
+    private ControllerGroups controllerGroups(String fleet) {
+        List<String> controllers =
+                inventory.machines(fleet, Map.of("role", CONTROLLER, "limit", "1000")).items().stream()
+                        .map(MachineRow::machine)
+                        .toList();
+        MachineGroup.Kind kind = MachineGroup.Kind.DOMAIN_CONTROLLERS;
+        List<MachineGroup> groups = rollouts.groups(fleet).items().stream()
+                .filter(group -> group.kind().equals(kind.word()))
+                .map(group -> new MachineGroup(group.group(), kind, group.machines()))
                 .toList();
-        if (others.isEmpty()) {
-            return List.of();
+        Map<String, String> facts = new HashMap<>();
+        for (String controller : controllers.subList(0, Math.min(controllers.size(), DOMAIN_QUERIES_MAX))) {
+            inventory.machine(fleet, controller).explanation().facts().stream()
+                    .filter(fact -> fact.fact().equals(Fact.DOMAIN.json())
+                            && !fact.value().equals("unknown"))
+                    .forEach(fact -> facts.put(controller, fact.value()));
         }
-        String kind = MachineGroup.Kind.DOMAIN_CONTROLLERS.word();
-        List<Edits.Group> joined = rollouts.groups(fleet).items().stream()
-                .filter(group -> group.kind().equals(kind))
-                .map(group -> new Edits.Group(group.group(), kind, adding(group.machines(), name)))
-                .toList();
-        return joined.isEmpty() ? List.of(new Edits.Group(kind, kind, adding(others, name))) : joined;
-    }
-
-    private static List<String> adding(List<String> machines, String name) {
-        return Stream.concat(machines.stream().filter(other -> !other.equalsIgnoreCase(name)), Stream.of(name))
-                .toList();
+        return new ControllerGroups(controllers, groups, facts);
     }
 }

@@ -152,6 +152,9 @@ class AnswersInBrowserTest {
         preview();
         SetupSteps.answers(page);
         checkFirstScreen("#answers", "#pace", "#create");
+        assertThat(page.locator("#late-servers").isVisible())
+                .as("the line on late servers")
+                .isEqualTo(page.textContent("#schedule").contains("instead of"));
         assertThat(page.innerText(".nights")).as("no merged ring").doesNotContain("+");
         assertThat(page.innerText("#confirm")).containsPattern("Left out: .*(NF-SCADA01|old-1)");
         assertThat(visitor.barriers(page, fleet + "-setup")).isEmpty();
