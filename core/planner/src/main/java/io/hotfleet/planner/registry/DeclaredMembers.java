@@ -324,6 +324,12 @@ final class DeclaredMembers {
                         ? schedules.currentText(name, window)
                         : before.window(),
                 wanted(spec.source() == null ? null : spec.source().text(), before.source()));
+        // What an agent has reported outranks the files.
+        boolean isDomainReported = before.domain() != null && before.hardware().id() != null;
+        if (spec.domain() != null && !isDomainReported) {
+            after = after.inDomain(spec.domain());
+        }
+        changes.compare(Subject.MACHINE, Action.CHANGE, name, "domain", before.domain(), after.domain());
         changes.compare(Subject.MACHINE, Action.CHANGE, name, "roles", before.roles(), after.roles());
         changes.compare(Subject.MACHINE, Action.CHANGE, name, "updateSource", before.source(), after.source());
         changes.compare(Subject.MACHINE, Action.CHANGE, name, "window", before.window(), after.window());

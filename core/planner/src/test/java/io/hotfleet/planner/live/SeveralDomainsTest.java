@@ -3,10 +3,18 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.fleet.DeclaredPolicy;
+import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.problem.ProblemKind;
+import io.hotfleet.planner.registry.FleetDeclaration;
+import io.hotfleet.planner.registry.FleetDifference;
+import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.topology.MachineSpec;
 import io.hotfleet.planner.topology.ServingGroups;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +34,44 @@ class SeveralDomainsTest extends HostStory {
         assertThat(work()).containsExactly(SECOND_HOST);
         assertThat(problems(ProblemKind.HOST_HELD)).contains("hv-1");
         assertThat(refusal("hv-1")).contains("domain-controllers.corp.example");
+    }
+
+    @Test
+    void thePreviewOfDeclaredDomainsShowsTheHostThatTheyHold() {
+        createWithShop();
+        place("hv-1", "dc-1", "dc-2");
+        Map<String, String> domains = Map.of("dc-1", "corp.example", "dc-2", "corp.example", "shop-1", "shop.example");
+
+        FleetDifference difference = declare(domains);
+
+        assertThat(difference.result(false, null).changes())
+                .filteredOn(change -> "domain".equals(change.field()))
+                .map(change -> change.to() + " " + change.count())
+                .containsExactlyInAnyOrder("corp.example 2", "shop.example 1");
+        assertThat(difference
+                        .afterwards()
+                        .model()
+                        .topology()
+                        .dependencies()
+                        .hosts()
+                        .isHeld(number("hv-1")))
+                .isTrue();
+        assertThat(isHeld("hv-1")).isFalse();
+
+        difference.apply(fleet);
+
+        assertThat(isHeld("hv-1")).isTrue();
+        assertThat(declare(domains).result(false, null).changed()).isFalse();
+    }
+
+    @Test
+    void theFilesDoNotReplaceTheDomainThatAnAgentHasReported() {
+        createWithShop();
+        fleet.reportFacts(number("dc-1"), new Membership.Reported(List.of(), null, null, "id-1", "corp.example"));
+
+        declare(Map.of("dc-1", "shop.example")).apply(fleet);
+
+        assertThat(fleet.members().roster().machines.get("dc-1").domain()).isEqualTo("corp.example");
     }
 
     @ParameterizedTest
@@ -110,6 +156,28 @@ class SeveralDomainsTest extends HostStory {
         createHosts(settings);
         roles = List.of("domain-controller");
         servers("shop", 1);
+    }
+
+    private FleetDifference declare(Map<String, String> domains) {
+        Standing.Told told = new Standing.Told(PRODUCT, installed, null, true);
+        List<FleetDeclaration.Machine> machines = domains.keySet().stream()
+                .map(name -> new MachineSpec(name, told, roles, null, null, null).withDomain(domains.get(name)))
+                .map(spec -> new FleetDeclaration.Machine(spec, false, false, spec::name))
+                .toList();
+        return FleetDifference.of(
+                fleet,
+                new FleetDeclaration(
+                        DeclaredPolicy.NONE,
+                        null,
+                        Map.of(),
+                        machines,
+                        List.of(),
+                        Map.of(),
+                        false,
+                        false,
+                        true,
+                        Set.of()),
+                String::valueOf);
     }
 
     private void reportDomains() {
