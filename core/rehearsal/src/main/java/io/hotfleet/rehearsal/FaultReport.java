@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param harmed how many machines got the fault
 /// @param finding what the signals showed; null if nothing
 /// @param stop null if the rollout was neither stopped nor held
+/// @param stopAfterHold null unless the rollout was held at first, and stopped later
 /// @param undo null if the update is not a hotpatch, so that only an operator can undo it
 @NullMarked
 public record FaultReport(
@@ -39,6 +40,7 @@ public record FaultReport(
         Instant firstFault,
         @Nullable String finding,
         @Nullable Stop stop,
+        @Nullable Stop stopAfterHold,
         @Nullable Undo undo) {
     private static final int NAMES_MAX = 5;
 
@@ -63,7 +65,7 @@ public record FaultReport(
                 First fault  %s
                 Harmed       %d of the machines reached
                 Finding      %s
-                %-12s %s
+                %s
                 Last ring    %s
                 Machines     %s
                 Clusters     %s
@@ -84,8 +86,7 @@ public record FaultReport(
                         time(firstFault),
                         harmed,
                         finding == null ? "none in the signals" : finding,
-                        stop != null && stop.state() == RolloutState.Name.HELD ? "Held" : "Stopped",
-                        stopText(),
+                        stopAfterHold == null ? stopLine(stop) : stopLine(stop) + "\n" + stopLine(stopAfterHold),
                         ring,
                         some(reached),
                         some(hit.stream()
@@ -107,7 +108,12 @@ public record FaultReport(
                         + (losses.size() > 1 ? " (the first of %d losses)".formatted(losses.size()) : "");
     }
 
-    private String stopText() {
+    private String stopLine(@Nullable Stop one) {
+        boolean isHold = one != null && one.state() == RolloutState.Name.HELD;
+        return "%-12s %s".formatted(isHold ? "Held" : "Stopped", stopText(one));
+    }
+
+    private String stopText(@Nullable Stop stop) {
         return stop == null
                 ? "never; rings with a soak time, "
                         + (fault.stopsWindows()

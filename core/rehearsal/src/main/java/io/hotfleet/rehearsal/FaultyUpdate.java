@@ -74,6 +74,7 @@ public final class FaultyUpdate implements Conditions, VirtualTime.Observer {
     private final Map<Integer, Instant> onsets = new HashMap<>();
     private @Nullable String finding;
     private FaultReport.@Nullable Stop stop;
+    private FaultReport.@Nullable Stop stopAfterHold;
     private @Nullable Instant undoStarted;
     private @Nullable Instant lastRemoval;
     private Instant lastInstallation = Instant.EPOCH;
@@ -228,6 +229,7 @@ public final class FaultyUpdate implements Conditions, VirtualTime.Observer {
         // A hold that lapsed did not stop the update.
         if (rollouts().noneMatch(FaultyUpdate::isHalted)) {
             stop = null;
+            stopAfterHold = null;
         }
         rollouts().forEach(this::observe);
     }
@@ -251,12 +253,22 @@ public final class FaultyUpdate implements Conditions, VirtualTime.Observer {
             wakeAt(now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)));
         }
         if (stop == null && isHalted(rollout)) {
-            stop = new FaultReport.Stop(
-                    now(), rollout.state().name(), rollout.state().reason());
+            stop = stopOf(rollout);
+        }
+        boolean wasHeld = stop != null && stop.state() == RolloutState.Name.HELD;
+        if (wasHeld
+                && stopAfterHold == null
+                && (rollout.state().halted() || rollout.state().undoes())) {
+            stopAfterHold = stopOf(rollout);
         }
         if (undoStarted == null && rollout.state().undoes()) {
             undoStarted = now();
         }
+    }
+
+    private FaultReport.Stop stopOf(Rollout rollout) {
+        return new FaultReport.Stop(
+                now(), rollout.state().name(), rollout.state().reason());
     }
 
     private void undo() {
@@ -307,6 +319,7 @@ public final class FaultyUpdate implements Conditions, VirtualTime.Observer {
                 Collections.min(onsets.values()),
                 finding,
                 stop,
+                stopAfterHold,
                 undo);
     }
 

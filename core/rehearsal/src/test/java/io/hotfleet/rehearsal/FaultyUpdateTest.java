@@ -40,6 +40,22 @@ class FaultyUpdateTest {
         assertThat(report.undo().finished()).isBetween(report.firstFault(), Instant.parse("2026-11-15T04:00:00Z"));
     }
 
+    /// The pilot is down at first, and reports its stop error when it is back.
+    @Test
+    void aRolloutThatIsHeldAndThenStoppedShowsBoth() {
+        FaultReport report = rehearseFile("""
+                fleet: f
+                servers: [{name: "web-[1-4]"}]
+                policy:
+                  failureGate: auto
+                  rings: [{name: pilot, share: 25%, soak: 24h}, {name: broad, share: 100%}]
+                """, HOTPATCH);
+
+        assertThat(report.stop().state()).hasToString("HELD");
+        assertThat(report.stopAfterHold().state()).hasToString("STOPPED");
+        assertThat(report.text()).containsPattern("\nHeld .* is down.*\nStopped .* had a stop error");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "crash,workload.exe",
