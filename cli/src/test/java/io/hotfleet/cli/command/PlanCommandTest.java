@@ -40,6 +40,13 @@ class PlanCommandTest {
     }
 
     @Test
+    void theFirstScreenSaysThatEventsAreIgnoredHoweverManyOtherWarningsThereAre() {
+        assertThat(InProcess.run("plan", "../examples/mixed.yaml", "--month=2025-10")
+                        .out())
+                .containsSubsequence("The `events` of the files apply only", "Less important warnings", "Next step");
+    }
+
+    @Test
     void anEarlyStartIsShownWithThePreviousEveningButKeepsItsNight() throws IOException {
         Path file = Files.writeString(folder.resolve("early.yaml"), """
                 servers:

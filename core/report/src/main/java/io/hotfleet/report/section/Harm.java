@@ -88,6 +88,8 @@ enum Harm {
                     PRODUCT_UNSUPPORTED,
                     EXPORT_HAS_NEXT_PAGE,
                     EXPORT_AT_PAGE_LIMIT,
+                    PLAN_EVENTS_IGNORED,
+                    SCENARIO_EVENTS_IGNORED,
                     PLAN_INCOMPLETE,
                     PLAN_OMITTED,
                     PLAN_UNAVAILABLE -> INCOMPLETE;
