@@ -1,33 +1,43 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.inventory.fact.PairSides;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// Finds the names that differ only in a last number or letter. A name belongs to the first of these that it shares
-/// with another:
+/// Finds the names that differ only in a last number, letter or side. A name belongs to the first of these that it
+/// shares with another:
 ///
-/// 1. a last letter, if A and B both occur: `SQL1A` goes with `SQL1B`, not with `SQL2A`;
-/// 2. its last number: `WEB01P` goes with `WEB02P`, not with `WEB01T`;
-/// 3. any last letter after a digit or a separator, as in `FS-N` and `FS-S`. `FILE` and `FILM` are no series.
+/// 1. a last word that is a side, if another side occurs too: `DHCP1-PRI` goes with `DHCP1-SEC`;
+/// 2. a last letter, if A and B both occur: `SQL1A` goes with `SQL1B`, not with `SQL2A`;
+/// 3. its last number: `WEB01P` goes with `WEB02P`, not with `WEB01T`;
+/// 4. any last letter after a digit or a separator, as in `FS-N` and `FS-S`. `FILE` and `FILM` are no series.
 @NullMarked
 final class NameSeries {
     private static final Pattern LAST_NUMBER = Pattern.compile("(.*?)[0-9]+([^0-9]*)");
     private static final Pattern LONE_LETTER = Pattern.compile("(.*[0-9_-])[a-z]");
     private static final Pattern SEPARATORS = Pattern.compile("^[_-]+|[_-]+$");
 
+    private static final Pattern LAST_WORD = Pattern.compile("(.+)[_-]([a-z]+)");
+
+    /// These are sides only in a name, and only together: alone, `SEC` may stand for security.
+    private static final Set<String> SHORT_SIDES = Set.of("pri", "sec");
+
+    private final Map<String, Integer> sidesByStem = new HashMap<>();
     private final Set<String> labels = new HashSet<>();
     private final Map<String, Integer> sizes = new HashMap<>();
 
     NameSeries(List<String> names) {
         names.forEach(name -> labels.add(HostName.label(name)));
+        labels.forEach(label -> withoutSide(label).ifPresent(stem -> sidesByStem.merge(stem, 1, Integer::sum)));
         labels.forEach(label -> stems(label).stream().distinct().forEach(stem -> sizes.merge(stem, 1, Integer::sum)));
     }
 
@@ -41,6 +51,7 @@ final class NameSeries {
 
     private List<String> stems(String label) {
         List<String> stems = new ArrayList<>();
+        withoutSide(label).filter(stem -> sidesByStem.getOrDefault(stem, 0) > 1).ifPresent(stems::add);
         String withoutLast = label.substring(0, label.length() - 1);
         boolean lettered = Character.isLetter(label.charAt(label.length() - 1))
                 && labels.contains(withoutLast + "a")
@@ -57,6 +68,12 @@ final class NameSeries {
         }
         stems.removeIf(String::isEmpty);
         return stems;
+    }
+
+    private static Optional<String> withoutSide(String label) {
+        Matcher parts = LAST_WORD.matcher(label);
+        boolean hasSide = parts.matches() && (SHORT_SIDES.contains(parts.group(2)) || PairSides.isSide(parts.group(2)));
+        return hasSide ? Optional.of(trimmed(parts.group(1))) : Optional.empty();
     }
 
     private static String trimmed(String part) {

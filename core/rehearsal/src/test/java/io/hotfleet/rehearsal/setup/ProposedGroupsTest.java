@@ -104,6 +104,9 @@ class ProposedGroupsTest {
     @CsvSource(delimiter = '|', textBlock = """
             web01; web02; file; film                                 | web01 web02
             sql1a; sql1b; sql2a; sql2b                               | sql1a sql1b; sql2a sql2b
+            DHCP-PRI; DHCP-SEC; fw_active; fw_standby                | DHCP-PRI DHCP-SEC; fw_active fw_standby
+            db1-pri; db1-sec; db2-pri; db2-sec                       | db1-pri db1-sec; db2-pri db2-sec
+            app1; app2; app-sec; app-log                             | app1 app2
             web01p; web02p; web01t                                   | web01p web02p
             fs-n; fs-s                                               | fs-n fs-s
             srv1,web; srv2,print                                     |
