@@ -50,6 +50,6 @@ class EmergencyResource {
         } else {
             emergencies.expedite(fleet, fix, form.query(form.action(action)));
         }
-        return Address.seeOther("/fleets/{fleet}/rollouts", fleet);
+        return Address.seeOther("/fleets/{fleet}", fleet);
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 public record FleetTab(String key, List<MenuPage> pages) {
     private static final String FIRST_PAGE = "map";
     private static final List<FleetTab> ALL = List.of(
-            tab(FIRST_PAGE, page(FIRST_PAGE, "rollouts", "requests", "slots")),
+            tab(FIRST_PAGE, page(FIRST_PAGE, "requests", "slots")),
             tab("plan", page("plan")),
             tab("machines", page("machines"), page("summary"), page("holds", "blocks")),
             tab("services", page("services")),

@@ -23,6 +23,10 @@ public final class MachineFilter {
     public String status;
 
     @RestQuery
+    public String state;
+
+    /// The former filter by state, whose WAITING includes the planned servers.
+    @RestQuery
     public String protection;
 
     @RestQuery
@@ -95,6 +99,7 @@ public final class MachineFilter {
         boolean due = MachineRow.BASELINE_DUE.equals(status);
         query.put("status", due ? null : Address.orNull(status));
         query.put("baselineDue", due || "BLOCKED".equals(status) ? String.valueOf(due) : null);
+        query.put("state", Address.orNull(state));
         query.put("protection", Address.orNull(protection));
         query.put("overdue", Address.orNull(overdue));
         query.put("gate", Address.orNull(gate));

@@ -7,7 +7,7 @@ import io.hotfleet.console.page.Trouble;
 import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.fleet.Exposure;
-import io.hotfleet.domain.fleet.Protection;
+import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.rest.Limit;
 import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
@@ -36,8 +36,8 @@ import org.jboss.resteasy.reactive.RestQuery;
 @RunOnVirtualThread
 class MachineListResource {
     private static final Map<String, List<String>> CHOICES = Map.of(
-            "protection",
-            Stream.of(Protection.values()).map(Protection::name).toList(),
+            "state",
+            Stream.of(ServerState.values()).map(ServerState::name).toList(),
             "status",
             List.of("ELIGIBLE", MachineRow.BASELINE_DUE, "BLOCKED", "UNKNOWN"),
             "track",

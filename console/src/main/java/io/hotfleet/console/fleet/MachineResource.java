@@ -10,6 +10,7 @@ import io.hotfleet.api.ReportedUpdate;
 import io.hotfleet.api.SlotOutlook;
 import io.hotfleet.console.node.Pods;
 import io.hotfleet.console.page.Address;
+import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.report.check.Explanation;
 import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
@@ -53,7 +54,7 @@ class MachineResource {
     /// @param outlook why it could not be restarted now
     record Machine(
             String fleet,
-            String state,
+            ServerStatus status,
             String factsState,
             MachineRow row,
             Explanation why,
@@ -75,7 +76,7 @@ class MachineResource {
         String name = details.machine().machine();
         return new Machine(
                 fleet,
-                details.state(),
+                details.machine().shownStatus(),
                 details.factsState(),
                 details.machine(),
                 details.explanation(),

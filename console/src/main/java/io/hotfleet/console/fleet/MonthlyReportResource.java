@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
 class MonthlyReportResource {
-    /// The console's heap is small. The command writes larger reports.
-    private static final int MACHINES_MAX = 12_000;
     private static final int PAGE_ROWS_MAX = 2_000;
 
     private final MonthlyReports service;
@@ -114,7 +112,7 @@ class MonthlyReportResource {
         List<MonthlyReport.MonthlyMachine> machines = new ArrayList<>(own.machines());
         for (String name : with) {
             ReportedMonth latest = service.months(name).items().getLast();
-            if (machines.size() + latest.machines() > MACHINES_MAX) {
+            if (machines.size() + latest.machines() > MonthlyReports.MACHINES_MAX) {
                 return new ChartPart(null, page.zone());
             }
             if (latest.month().equals(own.month())) {
@@ -172,8 +170,8 @@ class MonthlyReportResource {
     private MonthPage page(String fleet, String month, String search) {
         List<ReportedMonth> months = List.copyOf(service.months(fleet).items().reversed());
         String chosen = month.isEmpty() ? months.getFirst().month().toString() : month;
-        boolean tooLarge =
-                months.stream().anyMatch(one -> one.month().toString().equals(chosen) && one.machines() > MACHINES_MAX);
+        boolean tooLarge = months.stream()
+                .anyMatch(one -> one.month().toString().equals(chosen) && one.machines() > MonthlyReports.MACHINES_MAX);
         return new MonthPage(
                 fleet,
                 chosen,

@@ -18,7 +18,10 @@ import org.jspecify.annotations.NullMarked;
 @RegisterRestClient(configKey = "patch-service")
 @RegisterClientHeaders(AsViewer.class)
 @Repeated(service = "patch-service", wholeFleet = true)
-interface MonthlyReports {
+public interface MonthlyReports {
+    /// The console's heap is small. The command writes larger reports.
+    int MACHINES_MAX = 12_000;
+
     @GET
     @Path("fleets/{fleet}/monthly-reports")
     @ClientQueryParam(name = "limit", value = "1000")

@@ -1,9 +1,12 @@
 package io.hotfleet.console.fleet;
 
 import io.hotfleet.api.FleetView;
+import io.hotfleet.api.MachineRow;
 import io.hotfleet.console.page.CsvDownload;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.PatchNight;
+import io.hotfleet.domain.fleet.ServerState;
+import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.report.Format;
@@ -11,6 +14,7 @@ import io.hotfleet.report.plan.PlanReport;
 import io.hotfleet.report.section.Section;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Sentence;
+import io.hotfleet.rest.Limit;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -53,13 +57,16 @@ class PlanResource {
 
     private final Restraints service;
     private final Rollouts rollouts;
+    private final Inventory inventory;
 
-    PlanResource(@RestClient Restraints service, @RestClient Rollouts rollouts) {
+    PlanResource(@RestClient Restraints service, @RestClient Rollouts rollouts, @RestClient Inventory inventory) {
+        this.inventory = inventory;
         this.rollouts = rollouts;
         this.service = service;
     }
 
     /// @param requested the plan before it was extended to the coming release, which gives held machines a night
+    /// @param states by machine
     /// @param next the position of the next page's first row
     record Schedule(
             String fleet,
@@ -70,6 +77,7 @@ class PlanResource {
             String night,
             String search,
             List<UpdatePlan.Entry> rows,
+            Map<String, ServerStatus> states,
             @Nullable String next)
             implements TemplateInstance {}
 
@@ -107,7 +115,20 @@ class PlanResource {
                 night,
                 search,
                 rows.subList(from, to),
+                states(fleet, plan, search),
                 to < rows.size() ? String.valueOf(to) : null);
+    }
+
+    /// One page of the machine list. In a fleet that has more, only the waiting servers get their state.
+    private Map<String, ServerStatus> states(String fleet, UpdatePlan plan, String search) {
+        Map<String, String> query = new HashMap<>(Map.of("limit", String.valueOf(Limit.MAX)));
+        if (!search.isBlank()) {
+            query.put("search", search);
+        } else if (plan.totals().machines() > Limit.MAX) {
+            query.put("state", ServerState.WAITING.name());
+        }
+        return inventory.machines(fleet, query).items().stream()
+                .collect(Collectors.toMap(MachineRow::machine, MachineRow::shownStatus));
     }
 
     /// If so, its nights would lack the restarts of the coming release.

@@ -58,8 +58,6 @@ class RolloutResource {
         this.rollouts = rollouts;
     }
 
-    record RolloutList(String fleet, List<RolloutView> rollouts) implements TemplateInstance {}
-
     record RolloutPage(
             String fleet,
             RolloutView rollout,
@@ -89,9 +87,10 @@ class RolloutResource {
     record Confirmation(String fleet, RolloutView rollout, String action, String machine, UndoPreview preview)
             implements TemplateInstance {}
 
+    /// The former list of rollouts is part of the fleet's first page.
     @GET
-    public TemplateInstance list(@PathParam("fleet") String fleet) {
-        return new RolloutList(fleet, rollouts.rollouts(fleet).items().reversed());
+    public Response list(@PathParam("fleet") String fleet) {
+        return Address.seeOther("/fleets/{fleet}", fleet);
     }
 
     @GET

@@ -5,7 +5,6 @@ import io.hotfleet.api.FleetView;
 import io.hotfleet.api.ProtectionTotals;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.console.page.Trouble;
-import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.rest.Page;
 import java.time.YearMonth;
@@ -39,7 +38,11 @@ public record Estate(List<FleetMap> fleets, @Nullable String next) {
     }
 
     public ProtectionTotals totals() {
-        return counted().stream().map(FleetMap::protection).reduce(ProtectionTotals.NONE, ProtectionTotals::plus);
+        return counted().stream().map(FleetMap::totals).reduce(ProtectionTotals.NONE, ProtectionTotals::plus);
+    }
+
+    public int harmed() {
+        return counted().stream().mapToInt(FleetMap::harmed).sum();
     }
 
     /// A simulation never displaces a problem of real servers.
@@ -55,20 +58,22 @@ public record Estate(List<FleetMap> fleets, @Nullable String next) {
 
     /// The month whose update protects a server; null if simulated fleets are in different ones.
     public @Nullable YearMonth month() {
-        List<YearMonth> coming = counted().stream()
-                .map(map -> PatchTuesday.nextMonth(map.at()))
-                .distinct()
-                .toList();
-        return coming.size() == 1 ? coming.getFirst().minusMonths(1) : null;
+        List<YearMonth> months =
+                counted().stream().map(FleetMap::month).distinct().toList();
+        return months.size() == 1 ? months.getFirst() : null;
     }
 
     public boolean complete() {
         return fleets.stream().allMatch(map -> map.census() != null);
     }
 
+    public boolean hasOneFleet() {
+        return counted().size() == 1;
+    }
+
     /// Where a figure leads: to a page of the only counted fleet, or to the table that splits it up.
     public String link(String page) {
-        return counted().size() == 1 ? "/fleets/" + fleets.getFirst().fleet() + page : "#fleets";
+        return hasOneFleet() ? "/fleets/" + fleets.getFirst().fleet() + page : "#fleets";
     }
 
     /// Changes when the parts that are not polled should be loaded again.

@@ -1,42 +1,40 @@
 package io.hotfleet.console.map;
 
 import io.hotfleet.api.FleetMap;
-import io.hotfleet.domain.NaturalOrder;
+import io.hotfleet.domain.fleet.ServerStatus;
+import io.hotfleet.domain.fleet.ServerStatus.StatusCause;
 import io.quarkus.qute.TemplateExtension;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Arranges tiles and counts for the templates.
+/// Arranges symbols and counts for the templates.
 @TemplateExtension
 final class Shapes {
     private static final int BAR_WIDTH = 1_000;
 
-    /// One unhealthy machine among 100,000 must still be visible.
+    /// One failed server among 100,000 must still be visible.
     private static final int SEGMENT_WIDTH_MIN = 8;
 
     private Shapes() {}
 
-    /// @param cluster empty for the standalone machines
-    /// @param patchGroup empty if the ring has its name
-    public record TileGroup(String patchGroup, String cluster, List<FleetMap.Tile> tiles) {}
-
     public record Segment(String state, long x, long width) {}
 
-    static List<TileGroup> grouped(FleetMap.Ring ring, Map<String, String> patchGroups) {
-        return ring.tiles().stream()
-                .collect(Collectors.groupingBy(tile ->
-                        List.of(patchGroups.getOrDefault(tile.machine(), ""), Objects.toString(tile.cluster(), ""))))
-                .entrySet()
-                .stream()
-                .map(group ->
-                        new TileGroup(group.getKey().getFirst(), group.getKey().getLast(), group.getValue()))
-                .sorted(Comparator.comparing(TileGroup::patchGroup, NaturalOrder::compare)
-                        .thenComparing(TileGroup::cluster, NaturalOrder::compare))
-                .toList();
+    /// The id of a tile's symbol in `mapSymbols.html`.
+    static String symbol(ServerStatus status) {
+        if (status.harm() != null) {
+            return "HARMED";
+        }
+        boolean hasOwnSymbol = Stream.of(StatusCause.RESTARTING, StatusCause.OFFLINE)
+                .anyMatch(cause -> cause.name().equals(status.cause()));
+        return hasOwnSymbol ? Objects.requireNonNull(status.cause()) : status.state();
+    }
+
+    static String asQueryValue(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
     static List<Segment> asBar(List<FleetMap.Count> counts) {

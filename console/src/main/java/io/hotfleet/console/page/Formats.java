@@ -39,6 +39,16 @@ final class Formats {
         return TimeText.night(entry.evening(), entry.afterMidnight(), (Locale) locale);
     }
 
+    /// Such as `14 Nov` or `14/15 Nov`, for a tile.
+    static String asShortNight(UpdatePlan.Entry entry, @TemplateAttribute("locale") Object locale) {
+        LocalDate evening = entry.evening();
+        if (!entry.afterMidnight()) {
+            return inYear(evening, locale);
+        }
+        String day = evening.getDayOfMonth() + (locale.equals(Locale.GERMAN) ? "." : "");
+        return day + "/" + inYear(evening.plusDays(1), locale);
+    }
+
     static LocalDate asDate(String isoDate) {
         return LocalDate.parse(isoDate);
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.console.page;
 
+import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.Message;
@@ -12,6 +13,7 @@ import io.quarkus.qute.TemplateExtension;
 import io.quarkus.qute.TemplateExtension.TemplateAttribute;
 import java.time.Instant;
 import java.time.YearMonth;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -49,6 +51,18 @@ final class MessageHtml {
         return new RawString(language.passages(PageText.withoutOptions(message)).stream()
                 .map(passage -> html(passage, (Locale) locale))
                 .collect(Collectors.joining()));
+    }
+
+    /// For an attribute, which has no markup.
+    ///
+    /// @param zone empty for UTC
+    static String inZone(Message message, String zone, @TemplateAttribute("locale") Object locale) {
+        ZoneId shown = zone.isEmpty() ? ZoneOffset.UTC : ZoneId.of(zone);
+        return withoutIds(PageText.withoutOptions(message).text((Locale) locale, shown), locale);
+    }
+
+    static String asServerState(String name, @TemplateAttribute("locale") Object locale) {
+        return ServerState.label(name).text((Locale) locale, ZoneOffset.UTC);
     }
 
     /// @param text a valid schedule

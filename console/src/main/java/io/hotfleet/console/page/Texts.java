@@ -26,6 +26,7 @@ final class Texts {
         texts.putAll(SharedTexts.with(Texts.class, "texts-setup", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts-services", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts-first-server", locale));
+        texts.putAll(SharedTexts.with(Texts.class, "texts-month", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts", locale));
         return texts;
     }

@@ -6,7 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.api.DemoStory;
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.api.SharedTexts;
-import io.hotfleet.planner.progress.MachineState;
+import io.hotfleet.domain.fleet.ServerState;
+import io.hotfleet.domain.fleet.ServerStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MapPartsTest {
@@ -21,8 +23,8 @@ class MapPartsTest {
 
     @Test
     void oneMachineAmongManyIsVisibleInTheBar() {
-        assertThat(Shapes.asBar(List.of(new FleetMap.Count("DONE", 99_999), new FleetMap.Count("UNHEALTHY", 1))))
-                .containsExactly(new Shapes.Segment("DONE", 0, 991), new Shapes.Segment("UNHEALTHY", 991, 9));
+        assertThat(Shapes.asBar(List.of(new FleetMap.Count("PROTECTED", 99_999), new FleetMap.Count("FAILED", 1))))
+                .containsExactly(new Shapes.Segment("PROTECTED", 0, 991), new Shapes.Segment("FAILED", 991, 9));
     }
 
     @Test
@@ -39,10 +41,11 @@ class MapPartsTest {
                 SharedTexts.with(Shapes.class, "texts", Locale.GERMAN).stringPropertyNames();
         String symbols = Files.readString(Path.of("src/main/resources/templates/mapSymbols.html"));
 
-        assertThat(MachineState.values())
-                .allMatch(state -> symbols.contains("is-" + state)
-                        && texts.containsAll(List.of("tile." + state, "tileMeans." + state)));
-
+        assertThat(ServerState.values()).allMatch(state -> symbols.contains("is-" + state));
+        assertThat(SharedTexts.with(Shapes.class, "texts-month", Locale.GERMAN).stringPropertyNames())
+                .containsAll(Stream.of(ServerStatus.StatusCause.values())
+                        .map(cause -> "statusCause." + cause)
+                        .toList());
         assertThat(DemoStory.Chapter.values()).allMatch(chapter -> texts.contains("chapterText." + chapter));
     }
 

@@ -71,6 +71,8 @@ class TextsTest {
                 "texts_de.properties",
                 "texts-first-server.properties",
                 "texts-first-server_de.properties",
+                "texts-month.properties",
+                "texts-month_de.properties",
                 "texts-setup.properties",
                 "texts-setup_de.properties",
                 "texts-services.properties",

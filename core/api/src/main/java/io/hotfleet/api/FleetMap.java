@@ -5,11 +5,16 @@ import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Protection;
+import io.hotfleet.domain.fleet.ServerState;
+import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.planner.progress.MachineState;
 import java.time.Instant;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param scenario whether the fleet is a scenario, whose verdict node-simulator has
 /// @param protection all unknown in the response of an earlier version
 /// @param freezes those that are in force
+/// @param firstMonth that of its first monthly report; null in the response of an earlier version
 public record FleetMap(
         @Schema(ref = "FleetId") String fleet,
         Instant at,
@@ -42,7 +48,8 @@ public record FleetMap(
         List<FleetProblem> problems,
         boolean scenario,
         ProtectionTotals protection,
-        List<Freeze> freezes) {
+        List<Freeze> freezes,
+        @Nullable YearMonth firstMonth) {
 
     public FleetMap {
         protection = protection == null
@@ -69,7 +76,30 @@ public record FleetMap(
                 problems,
                 scenario,
                 protection,
-                freezes);
+                freezes,
+                firstMonth);
+    }
+
+    /// The month whose update protects a server. It lasts from its Patch Tuesday to the next.
+    public YearMonth month() {
+        return PatchTuesday.nextMonth(at).minusMonths(1);
+    }
+
+    /// The servers by their [ServerState]. Until the leader has counted those, planned servers count as waiting.
+    public ProtectionTotals totals() {
+        Map<String, Long> states = new TreeMap<>();
+        if (census != null) {
+            census.rings()
+                    .forEach(ring -> ring.states().forEach((state, count) -> states.merge(state, count, Long::sum)));
+        }
+        return states.isEmpty() ? protection : new ProtectionTotals(states, protection.overdue());
+    }
+
+    /// The servers that an update may have harmed, in any state.
+    public int harmed() {
+        return census == null
+                ? 0
+                : census.rings().stream().mapToInt(Ring::harmed).sum();
     }
 
     /// @param complete whether every machine has a tile; otherwise only the first ones that are in trouble have
@@ -80,7 +110,6 @@ public record FleetMap(
     @Schema(name = "MapCensus")
     public record Census(
             boolean complete, List<Ring> rings, List<String> unknownOffers, int unattended, List<String> notImported) {
-
         public int count(MachineState state) {
             return rings.stream()
                     .flatMap(ring -> ring.counts().stream())
@@ -88,32 +117,45 @@ public record FleetMap(
                     .mapToInt(Count::machines)
                     .sum();
         }
+    }
 
-        /// The counts of the whole fleet.
-        public List<Count> total() {
-            return Stream.of(MachineState.values())
-                    .map(state -> new Count(state.name(), count(state)))
+    /// @param name null if the fleet has only one ring
+    /// @param counts of what its machines are doing
+    /// @param states its machines by the name of each [ServerState] that occurs; empty for an earlier version
+    @Schema(name = "MapRing")
+    public record Ring(
+            @Nullable String name,
+            int machines,
+            List<Count> counts,
+            List<Tile> tiles,
+            Map<String, Long> states,
+            int harmed) {
+        public Ring {
+            states = states == null ? Map.of() : states;
+        }
+    }
+
+    @Schema(name = "MapCount")
+    public record Count(
+            @Schema(implementation = MachineState.class) String state, int machines) {
+        /// Of the [ServerState]s that occur, in their order.
+        public static List<Count> of(Map<String, Long> states) {
+            return Stream.of(ServerState.values())
+                    .map(state -> new Count(state.name(), Math.toIntExact(states.getOrDefault(state.name(), 0L))))
                     .filter(count -> count.machines() > 0)
                     .toList();
         }
     }
 
-    /// @param name null if the fleet has only one ring
-    /// @param counts of the states that occur
-    @Schema(name = "MapRing")
-    public record Ring(@Nullable String name, int machines, List<Count> counts, List<Tile> tiles) {}
-
-    @Schema(name = "MapCount")
-    public record Count(
-            @Schema(implementation = MachineState.class) String state, int machines) {}
-
     /// @param onHold whether a hold covers it, other than the pause of the whole fleet
+    /// @param standing null in the response of an earlier version
     @Schema(name = "MapTile")
     public record Tile(
             String machine,
             @Nullable String cluster,
             @Schema(implementation = MachineState.class) String state,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean onHold) {}
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean onHold,
+            @Nullable ServerStatus standing) {}
 
     /// The plan of the next 24 hours, in machines.
     ///

@@ -8,6 +8,7 @@ import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.Protection;
+import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.report.check.ComplianceReport;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// @param window null in the response of an earlier version
 /// @param overdue whether it lacks a Windows update after its deadline
 /// @param exposure why it lacks a Windows update, or may lack one; absent if it has all that are for it
+/// @param standing null in the response of an earlier version
 public record MachineRow(
         String machine,
         @Nullable String cluster,
@@ -68,7 +70,8 @@ public record MachineRow(
         @Schema(implementation = Protection.class) String protection,
         boolean overdue,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean productGuessed) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean productGuessed,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ServerStatus standing) {
     public static final String BASELINE_DUE = "BASELINE_DUE";
     public static final String CUMULATIVE_ONLY = "CUMULATIVE_ONLY";
 
@@ -128,7 +131,11 @@ public record MachineRow(
                 : kb;
     }
 
-    public MachineRow with(@Nullable Exposure why) {
+    public ServerStatus shownStatus() {
+        return standing == null ? ServerStatus.ofProtection(protection, exposure) : standing;
+    }
+
+    public MachineRow with(@Nullable Exposure why, @Nullable ServerStatus now) {
         return new MachineRow(
                 machine,
                 cluster,
@@ -159,6 +166,7 @@ public record MachineRow(
                 protection,
                 overdue,
                 why,
-                productGuessed);
+                productGuessed,
+                now);
     }
 }

@@ -1,13 +1,13 @@
 package io.hotfleet.api;
 
-import io.hotfleet.domain.fleet.Protection;
+import io.hotfleet.domain.fleet.ServerState;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The servers of one or more fleets by their [Protection].
+/// The servers of one or more fleets by their `Protection`, or by the [ServerState]s that subdivide it.
 ///
 /// @param machines by the name of each state that occurs
 /// @param overdue those that lack a Windows update after its deadline; null if no deadline is set
@@ -16,7 +16,7 @@ public record ProtectionTotals(
 
     public static final ProtectionTotals NONE = new ProtectionTotals(Map.of(), null);
 
-    public long count(Protection state) {
+    public long count(ServerState state) {
         return machines.getOrDefault(state.name(), 0L);
     }
 
@@ -25,19 +25,16 @@ public record ProtectionTotals(
     }
 
     public long patched() {
-        return count(Protection.PROTECTED);
+        return count(ServerState.PROTECTED);
     }
 
     /// False if a percentage would only show that data is missing.
     public boolean anyKnown() {
-        return count(Protection.UNKNOWN) < all();
+        return count(ServerState.UNKNOWN) < all();
     }
 
     public List<FleetMap.Count> counts() {
-        return Stream.of(Protection.values())
-                .filter(state -> count(state) > 0)
-                .map(state -> new FleetMap.Count(state.name(), (int) count(state)))
-                .toList();
+        return FleetMap.Count.of(machines);
     }
 
     public ProtectionTotals plus(ProtectionTotals other) {

@@ -18,6 +18,7 @@ import io.hotfleet.rest.Turns;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -59,8 +60,10 @@ final class InventoryService {
         return scan(fleet, reader -> {
             NaturalPage<MachineRow> found = new NaturalPage<>(request, query.descending());
             FixFilter fix = query.lacks == null ? null : reader.lacking(query.lacks);
+            Set<String> inState = query.state == null ? null : reader.namesIn(query.state);
             reader.forEach((row, _, _) -> {
-                if ((fix == null || fix.mayLack(row)) && filter.test(row)) {
+                boolean hasState = inState == null || inState.contains(row.machine());
+                if (hasState && (fix == null || fix.mayLack(row)) && filter.test(row)) {
                     found.add(query.key(row), row.machine(), row);
                 }
             });

@@ -8,6 +8,7 @@ import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.Protection;
+import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.report.check.ComplianceReport;
 import io.hotfleet.rest.Parameters;
 import io.hotfleet.rest.openapi.ParameterOrder;
@@ -153,6 +154,13 @@ final class MachineQuery {
             extensions = @Extension(name = ParameterOrder.ADDED, value = "4"))
     @Nullable
     String lacks;
+
+    @QueryParam("state")
+    @Parameter(
+            description = "The state in `standing`",
+            extensions = @Extension(name = ParameterOrder.ADDED, value = "5"))
+    @Nullable
+    ServerState state;
 
     enum MachineColumn {
         NAME,

@@ -22,6 +22,8 @@ import io.hotfleet.domain.eligibility.Span;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.ServerState;
+import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.Minutes;
@@ -55,6 +57,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -178,9 +182,22 @@ final class MachineReader {
                 .find(row.machine())
                 .ifPresent(member -> numbers.put(row.machine(), member.number())));
         Map<Integer, Exposure> exposures = Exposures.of(context).byMachine(numbers.values());
+        Map<Integer, ServerStatus> states =
+                ServerStatuses.ofUnits(context, numbers.values().stream().mapToInt(context.topology()::unitNumberOf));
         return rows.stream()
-                .map(row -> row.with(exposures.get(numbers.getOrDefault(row.machine(), 0))))
+                .map(row -> {
+                    int number = numbers.getOrDefault(row.machine(), 0);
+                    return row.with(exposures.get(number), states.get(number));
+                })
                 .toList();
+    }
+
+    /// Has the engine judge every machine.
+    Set<String> namesIn(ServerState state) {
+        return ServerStatuses.ofAll(in.context()).entrySet().stream()
+                .filter(one -> one.getValue().is(state))
+                .map(one -> topology.machine(one.getKey()).name())
+                .collect(Collectors.toSet());
     }
 
     Optional<MachineDetails> find(String name) {
@@ -305,7 +322,8 @@ final class MachineReader {
                         .name(),
                 protection.isOverdue(inputs.product(), inEffect),
                 null,
-                known.isProductGuessed());
+                known.isProductGuessed(),
+                null);
     }
 
     private List<OfferedUpdate> offered(Row row, List<StoredOffer> stored) {

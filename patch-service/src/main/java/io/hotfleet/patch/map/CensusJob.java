@@ -159,7 +159,7 @@ public final class CensusJob {
         // It is put back only at the end, so a transaction that is retried does not lose the units that it had taken.
         Kept kept = Optional.ofNullable(censuses.remove(id))
                 .filter(one -> one.term() == term)
-                .orElseGet(() -> new Kept(new MachineCensus(), term, revision, true));
+                .orElseGet(() -> new Kept(new MachineCensus(false), term, revision, true));
         MachineCensus census = kept.census();
         census.changed(changed);
         Optional<Counted> fresh = Optional.empty();
@@ -171,7 +171,7 @@ public final class CensusJob {
             }
             List<Rollout> rollouts = context.state().rollouts().all().get();
             if (census.read(in, context, rollouts, unitsMax)) {
-                fresh = census.sum(context, false)
+                fresh = census.sum(context)
                         .map(sum -> new Counted(
                                 in.fleet(), sum, problems.complete(in, context, rollouts, census.problems())))
                         .filter(now -> !table.read(in).equals(Optional.of(now.census()))

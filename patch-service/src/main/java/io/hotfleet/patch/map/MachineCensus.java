@@ -2,7 +2,9 @@ package io.hotfleet.patch.map;
 
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.domain.NaturalOrder;
+import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.inventory.ServerStatuses;
 import io.hotfleet.patch.problem.AgentProblems;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -11,6 +13,7 @@ import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.progress.MachineState;
 import io.hotfleet.planner.progress.MachineStates;
+import io.hotfleet.planner.progress.ServerStates;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.LiveContext;
@@ -42,16 +45,16 @@ final class MachineCensus {
     private static final int OFFERS_MAX = 20;
     private static final String SLOTS = "select unit, until < $2 from slot where fleet = $1 and unit > 0";
 
+    private final boolean complete;
     private final Backlog changed = new Backlog();
     private final Backlog doubtful = new Backlog();
     private final Backlog unswept = new Backlog();
     private final Backlog commanded = new Backlog();
-    private final BitSet onHold = new BitSet();
     private Problems problems = new Problems();
     private List<Problem> listed = List.of();
 
     /// By the number of the machine; null until it has been read.
-    private @Nullable MachineState[] states = new MachineState[0];
+    private @Nullable Judged[] states = new Judged[0];
 
     /// Whether each unit's slot has expired.
     private Map<Integer, Boolean> slots = Map.of();
@@ -59,6 +62,14 @@ final class MachineCensus {
     private List<Object> basis = List.of();
     private List<String> notImported = List.of();
     private int fleet;
+
+    /// @param complete whether every machine gets a tile
+    MachineCensus(boolean complete) {
+        this.complete = complete;
+    }
+
+    /// @param onHold whether a hold covers the machine, other than the pause of the whole fleet
+    private record Judged(MachineState activity, ServerStatus status, boolean onHold) {}
 
     /// Units that are taken in rotation, so that busy ones with low numbers cannot starve the others.
     private static final class Backlog {
@@ -103,7 +114,8 @@ final class MachineCensus {
     boolean read(LiveTransaction in, LiveContext context, List<Rollout> rollouts, int unitsMax) {
         UnitReader reader = new UnitReader(context, context.gates(rollouts));
         MachineStates judge = new MachineStates(reader, rollouts);
-        notice(in, context, judge);
+        ServerStates servers = ServerStatuses.judge(reader, rollouts);
+        notice(in, context, judge, servers);
         notImported = judge.notImported();
 
         BitSet due = new BitSet();
@@ -116,13 +128,16 @@ final class MachineCensus {
             commanded.units.set(
                     unit.snapshot().unit().number(), unit.snapshot().state().open() != null);
             for (Member member : unit.snapshot().unit().members()) {
-                states[member.number()] = judge.of(unit, member, !unseen.contains(member.number()));
-                onHold.set(
-                        member.number(),
-                        unit.restraints()
-                                .withoutPause()
-                                .hold(unit.snapshot().unit(), member, context.policy())
-                                .isPresent());
+                boolean seen = !unseen.contains(member.number());
+                boolean onHold = unit.restraints()
+                        .withoutPause()
+                        .hold(unit.snapshot().unit(), member, context.policy())
+                        .isPresent();
+                MachineState activity = judge.of(unit, member, seen);
+                ServerStatus status = servers.of(unit, member, seen);
+                // Only tiles show a reason, and a large fleet would keep one for every machine.
+                boolean hasTile = complete || activity.isTrouble();
+                states[member.number()] = new Judged(activity, hasTile ? status : status.withoutReason(), onHold);
             }
         }
         List<Integer> machines = units.stream()
@@ -138,7 +153,7 @@ final class MachineCensus {
         return true;
     }
 
-    private void notice(LiveTransaction in, LiveContext context, MachineStates judge) {
+    private void notice(LiveTransaction in, LiveContext context, MachineStates judge, ServerStates servers) {
         List<Object> now = List.of(
                 in.fleet(),
                 context.topology().revision(),
@@ -146,11 +161,12 @@ final class MachineCensus {
                 context.plan().published(),
                 context.plan().blocks(),
                 judge.notImported(),
-                judge.versions());
+                judge.versions(),
+                servers.basis());
         if (!now.equals(basis)) {
             int size = in.row().machines() + 1;
             // A fleet may have been deleted, and another one created under its name.
-            states = fleet == in.fleet() ? Arrays.copyOf(states, size) : new MachineState[size];
+            states = fleet == in.fleet() ? Arrays.copyOf(states, size) : new Judged[size];
             problems = fleet == in.fleet() ? problems : new Problems();
             fleet = in.fleet();
             basis = now;
@@ -172,9 +188,7 @@ final class MachineCensus {
     }
 
     /// Empty until every machine has been read once.
-    ///
-    /// @param complete whether every machine gets a tile
-    Optional<FleetMap.Census> sum(LiveContext context, boolean complete) {
+    Optional<FleetMap.Census> sum(LiveContext context) {
         Topology topology = context.topology();
         Map<Integer, RingSum> rings = new TreeMap<>();
         for (int machine = 1; machine < states.length; machine++) {
@@ -182,19 +196,22 @@ final class MachineCensus {
             if (unit == 0) {
                 continue;
             }
-            MachineState state = states[machine];
+            Judged state = states[machine];
             if (state == null) {
                 return Optional.empty();
             }
             RingSum ring = rings.computeIfAbsent(topology.ring(unit), _ -> new RingSum());
-            int sofar = ring.counts.merge(state, 1, Integer::sum);
-            if (complete || (state.isTrouble() && sofar <= TROUBLED_TILES_MAX)) {
+            int sofar = ring.counts.merge(state.activity(), 1, Integer::sum);
+            ring.states.merge(state.status().state(), 1L, Long::sum);
+            ring.harmed += state.status().harm() == null ? 0 : 1;
+            if (complete || (state.activity().isTrouble() && sofar <= TROUBLED_TILES_MAX)) {
                 Unit own = topology.unit(unit);
                 ring.tiles.add(new FleetMap.Tile(
                         own.member(machine).name(),
                         own.cluster() ? own.name() : null,
-                        state.name(),
-                        onHold.get(machine)));
+                        state.activity().name(),
+                        state.onHold(),
+                        state.status()));
             }
         }
         boolean named = context.policy().rings().size() > 1;
@@ -215,6 +232,8 @@ final class MachineCensus {
     private static final class RingSum {
         final Map<MachineState, Integer> counts = new EnumMap<>(MachineState.class);
         final List<FleetMap.Tile> tiles = new ArrayList<>();
+        final Map<String, Long> states = new TreeMap<>();
+        int harmed;
 
         FleetMap.Ring named(@Nullable String name) {
             tiles.sort(Comparator.comparing(FleetMap.Tile::machine, NaturalOrder::compare));
@@ -224,7 +243,9 @@ final class MachineCensus {
                     counts.entrySet().stream()
                             .map(count -> new FleetMap.Count(count.getKey().name(), count.getValue()))
                             .toList(),
-                    tiles);
+                    tiles,
+                    states,
+                    harmed);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.map;
 
 import io.hotfleet.api.FleetMap;
+import io.hotfleet.assessment.monthly.PatchMonth;
 import io.hotfleet.domain.fleet.Audience;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.FreezeCalendar;
@@ -64,9 +65,9 @@ record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights, Pr
         List<Problem> problems;
         if (tiled) {
             LiveContext context = PostgresLiveState.context(in, in.known());
-            MachineCensus all = new MachineCensus();
+            MachineCensus all = new MachineCensus(true);
             all.read(in, context, rollouts, Integer.MAX_VALUE);
-            census = all.sum(context, true).orElseThrow();
+            census = all.sum(context).orElseThrow();
             problems = lists.complete(in, context, rollouts, all.problems());
         } else {
             census = censuses.read(in).orElse(null);
@@ -100,7 +101,8 @@ record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights, Pr
                         .toList(),
                 simulated && StepTables.end(in).isPresent(),
                 ProtectionCounter.count(tallies, plan, in.minute()),
-                FreezeCalendar.of(plan.definition().policy()).inForce(in.minute()));
+                FreezeCalendar.of(plan.definition().policy()).inForce(in.minute()),
+                PatchMonth.at(Minutes.instant(in.row().started())).month());
         return new Reading(
                 map,
                 List.of(

@@ -4,10 +4,12 @@ import io.hotfleet.assessment.monthly.MonthAssessor;
 import io.hotfleet.assessment.monthly.PatchMonth;
 import io.hotfleet.domain.NaturalOrder;
 import io.hotfleet.domain.fleet.Exposure;
+import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.inventory.ServerStatuses;
 import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.patch.planner.store.MonthExposures;
 import io.hotfleet.patch.planner.store.SavedRestarts;
@@ -88,8 +90,10 @@ record OpenMonth(
                         .byMachine(
                                 known.topology().machines().map(Member::number).toList())
                 : new MonthExposures(in.sql(), in.fleet()).of(period.month());
+        Map<Integer, ServerStatus> states = in.minute() < end ? ServerStatuses.ofAll(in.context()) : Map.of();
         new MachineLogs(in, known, from, end)
-                .forEach((log, machine) -> machines.add(assessor.add(log, exposures.get(machine))));
+                .forEach(
+                        (log, machine) -> machines.add(assessor.add(log, exposures.get(machine), states.get(machine))));
         machines.sort(Comparator.comparing(MonthlyMachine::name, NaturalOrder::compare));
         return new MonthlyReport(
                 in.row().id().value(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.domain.fleet.Protection;
+import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.patch.map.CensusJob;
 import io.hotfleet.patch.testing.Api;
 import io.quarkus.test.junit.QuarkusTest;
@@ -11,7 +12,9 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,12 +37,14 @@ class MapTest extends OwnCatalogueTest {
     void tilesFollowABadHotpatchFromItsOfferToItsSuccessor() {
         inFebruary("").canUninstall(true).machines(null, ALL).entitled(ALL);
         assertThat(tiles()).containsOnly("NO_AGENT");
+        assertThat(states()).containsOnly("WAITING NO_AGENT");
         ALL.forEach(machine -> fleet.report(machine, Map.of("outcome", "ONLINE")));
         assertThat(tiles()).as("an offered command has not begun").containsOnly("WAITING");
 
         JsonNode command = fleet.commands().getFirst();
         Api.put(fleet.path("/slots/a"), Map.of("holder", "agent")).ok();
         assertThat(tiles()).containsExactly("INSTALLING", "WAITING", "WAITING");
+        assertThat(states()).containsExactly("INSTALLING", "PLANNED", "PLANNED");
         fleet.done(command);
         fleet.delete("/slots/a");
         assertThat(tiles()).containsExactly("DONE", "WAITING", "WAITING");
@@ -48,6 +53,8 @@ class MapTest extends OwnCatalogueTest {
         assertThat(outlook().get("restartsSavedByMachine")).isEqualTo(Api.tree("{\"a\": 1}"));
         fleet.report("a", Map.of("outcome", "RESTARTED", "cause", "STOP_ERROR"));
         assertThat(tiles()).containsExactly("UNHEALTHY", "WAITING", "WAITING");
+        assertThat(states()).first().isEqualTo("PROTECTED STOP_ERROR");
+        assertThat(map().at("/census/rings/0/harmed").asInt()).isOne();
 
         assertThat(Api.get(fleet.path("/inventory?unhealthy=true")).get("items"))
                 .hasSize(1);
@@ -62,6 +69,7 @@ class MapTest extends OwnCatalogueTest {
                 .as("it has recovered")
                 .isEmpty();
         assertThat(tiles()).containsOnly("NOT_UPDATED");
+        assertThat(states()).containsOnly("WAITING DECISION");
         assertThat(outlook().get("restartsSaved").asInt())
                 .as("the hotpatch has cost restarts")
                 .isZero();
@@ -73,8 +81,13 @@ class MapTest extends OwnCatalogueTest {
         fleet.commands().forEach(fleet::done);
         assertThat(tiles()).containsOnly("DONE");
 
-        settle(Duration.ofDays(28));
+        settle(Duration.ofDays(21));
+        assertThat(tiles()).as("March lasts until April's Patch Tuesday").containsOnly("DONE");
+        assertThat(states()).containsOnly("PROTECTED");
+
+        settle(Duration.ofDays(7));
         assertThat(tiles()).as("April has not been imported").containsOnly("WAITING");
+        assertThat(states()).containsOnly("NO_UPDATE");
         assertThat(map().at("/census/notImported")).hasSize(1);
         assertThat(map().at("/protection/machines/NO_UPDATE").asInt()).isEqualTo(3);
     }
@@ -95,6 +108,7 @@ class MapTest extends OwnCatalogueTest {
 
         clock.move(Duration.ofMinutes(10));
         assertThat(tiles()).containsExactly("FAILED", "OFFLINE", "OVERDUE");
+        assertThat(states()).containsExactly("FAILED", "WAITING OFFLINE", "WAITING NO_RESULT");
         fleet.leave("b");
         assertThat(tiles()).containsExactly("FAILED", "OVERDUE");
     }
@@ -117,6 +131,22 @@ class MapTest extends OwnCatalogueTest {
 
         Api.call("POST", fleet.path("/pause"), null).ok();
         assertThat(map().at("/tonight/restarting").asInt(-1)).isZero();
+    }
+
+    @Test
+    void theLeadersCountsFollowAHoldAndThePause() {
+        inFebruary("").machines(null, ALL).entitled(ALL);
+        ALL.forEach(machine -> fleet.report(machine, Map.of("outcome", "ONLINE")));
+        tiles();
+
+        Api.put(fleet.path("/holds/audit"), Map.of("machine", "b", "reason", "Audit"))
+                .ok();
+        tiles();
+        assertThat(states()).containsExactly("PLANNED", "WAITING HOLD", "PLANNED");
+
+        Api.call("POST", fleet.path("/pause"), null).ok();
+        tiles();
+        assertThat(states()).containsExactly("WAITING DECISION", "WAITING HOLD", "WAITING DECISION");
     }
 
     @Test
@@ -195,6 +225,35 @@ class MapTest extends OwnCatalogueTest {
                         .findValuesAsText("state"))
                 .filteredOn("PATCHED"::equals)
                 .hasSize(totals.path("PROTECTED").asInt());
+        checkStates(Api.get(fleet.path("/monthly-reports/" + month)).get("machines"));
+    }
+
+    /// Tiles, totals, the list, its filter and the monthly report give each server the same state.
+    private void checkStates(JsonNode reported) {
+        JsonNode ring = map().at("/census/rings/0");
+        List<JsonNode> tiles = ring.get("tiles").findValues("standing");
+        assertThat(Api.get(fleet.path("/inventory")).findValues("standing")).isEqualTo(tiles);
+        assertThat(reported.valueStream().filter(one -> !one.has("left")).map(one -> one.get("standing")))
+                .containsExactlyElementsOf(tiles);
+
+        for (ServerState state : ServerState.values()) {
+            assertThat(Api.get(fleet.path("/inventory?state=" + state)).findValues("standing"))
+                    .hasSize(ring.get("states").path(state.name()).asInt())
+                    .allMatch(one -> one.get("state").asText().equals(state.name()));
+        }
+        for (String counted : List.of("PROTECTED", "UNKNOWN")) {
+            assertThat(ring.get("states").path(counted)).isEqualTo(map().at("/protection/machines/" + counted));
+        }
+    }
+
+    /// Each as its state, with its cause and its harm.
+    private List<String> states() {
+        return map().at("/census/rings/0/tiles").findValues("standing").stream()
+                .map(one -> Stream.of("state", "cause", "harm")
+                        .filter(one::has)
+                        .map(field -> one.get(field).asText())
+                        .collect(Collectors.joining(" ")))
+                .toList();
     }
 
     private JsonNode map() {
@@ -208,6 +267,11 @@ class MapTest extends OwnCatalogueTest {
         JsonNode ring = map().at("/census/rings/0");
         assertThat(Api.get(fleet.path("/map?brief=true")).at("/census/rings/0/counts"))
                 .isEqualTo(ring.get("counts"));
-        return ring.get("tiles").findValuesAsText("state");
+        assertThat(Api.get(fleet.path("/map?brief=true")).at("/census/rings/0/states"))
+                .isEqualTo(ring.get("states"));
+        return ring.get("tiles")
+                .valueStream()
+                .map(tile -> tile.get("state").asText())
+                .toList();
     }
 }

@@ -397,6 +397,13 @@ final class RestFleetUnderTest implements FleetUnderTest {
                 with(in -> PatchMonth.at(Minutes.instant(in.minute())).month().toString());
         JsonNode report = Api.get(driver.path("/monthly-reports/" + month));
         return Map.of(
+                "list by state",
+                namesWith(
+                        Api.get(driver.path("/inventory?limit=1000&state=PROTECTED"))
+                                .get("items"),
+                        "machine",
+                        "protection",
+                        "PROTECTED"),
                 "machine list",
                 listed,
                 "monthly report",

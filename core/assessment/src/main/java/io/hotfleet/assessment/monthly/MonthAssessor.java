@@ -4,6 +4,8 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.ServerState;
+import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyCve;
@@ -59,11 +61,12 @@ public final class MonthAssessor {
     }
 
     public MonthlyMachine add(MachineLog log) {
-        return add(log, null);
+        return add(log, null, null);
     }
 
     /// @param why the engine's reason at the end of the report; null if it has none
-    public MonthlyMachine add(MachineLog log, @Nullable Exposure why) {
+    /// @param now its state; null if the month has ended
+    public MonthlyMachine add(MachineLog log, @Nullable Exposure why, @Nullable ServerStatus now) {
         ProductMonth month = products.computeIfAbsent(log.product(), requirements);
         Instant end = Objects.requireNonNullElse(log.left(), to);
         List<MachineLog.Change> changes = log.changesBefore(period.end(), end);
@@ -117,7 +120,10 @@ public final class MonthAssessor {
                 log.joined(),
                 log.left(),
                 log.patchGroup(),
-                cause);
+                cause,
+                now != null && now.is(ServerState.PROTECTED) == (timeline.state() == MonthlyState.PATCHED)
+                        ? now
+                        : null);
     }
 
     /// Of the machines that have been added.

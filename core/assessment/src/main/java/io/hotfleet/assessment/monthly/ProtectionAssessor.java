@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Judges servers at one moment by the rules of the monthly report, without their history. Not thread-safe.
-public final class ProtectionAssessor {
+public final class ProtectionAssessor implements Protection.Rule {
 
     private final Instant now;
     private final Function<String, ProductMonth> requirements;
@@ -23,7 +23,7 @@ public final class ProtectionAssessor {
                 product -> new ProductMonth(product, PatchMonth.at(now), now, catalogue, policy, unused -> false);
     }
 
-    /// @param failed whether the server's latest installation failed
+    @Override
     public Protection of(String product, @Nullable String kb, boolean failed) {
         ProductMonth month = products.computeIfAbsent(product, requirements);
         Protection lacking = month.isImported() ? Protection.WAITING : Protection.NO_UPDATE;

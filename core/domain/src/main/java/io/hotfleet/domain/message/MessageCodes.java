@@ -26,6 +26,7 @@ final class MessageCodes {
             ProblemText.values(),
             RolloutReason.values(),
             ScenarioText.values(),
+            StatusText.values(),
             StressText.values(),
             SetupText.values(),
             ColumnText.values(),

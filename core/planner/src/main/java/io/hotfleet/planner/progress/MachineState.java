@@ -3,7 +3,7 @@ package io.hotfleet.planner.progress;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 
-/// What the map shows of a machine. Each machine has exactly one state.
+/// What a machine is doing, in the API's map. Each machine has exactly one state. Pages show a `ServerState` instead.
 @NullMarked
 @Schema(name = "MapState")
 public enum MachineState {

@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Reduces what the engine knows about a machine, in all rollouts, to the one state of its tile.
+/// Reduces what the engine knows about a machine, in all rollouts, to what it is doing.
+/// The API's map has that, and [ServerStates] builds on it.
 @NullMarked
 public final class MachineStates {
     private final UnitReader reader;
@@ -56,15 +57,26 @@ public final class MachineStates {
 
     /// @param seen whether the machine has ever sent a report or a heartbeat
     public MachineState of(UnitReader.Facts unit, Member member, boolean seen) {
-        Node node = unit.snapshot().node(member.number());
+        Command command = command(unit, member);
+        boolean removing = command != null
+                && command.action() == Command.Action.UNINSTALL
+                && work(unit, member, command) == MachineState.RESTARTING;
+        return !removing && isHarmed(unit, member) ? MachineState.UNHEALTHY : apartFromHarm(unit, member, seen);
+    }
+
+    boolean isHarmed(UnitReader.Facts unit, Member member) {
+        return !unit.snapshot().node(member.number()).marks().isEmpty() && isUnhealthy(unit, member);
+    }
+
+    private static @Nullable Command command(UnitReader.Facts unit, Member member) {
         Command open = unit.snapshot().state().open();
-        Command command = open != null && open.machine() == member.number() ? open : null;
+        return open != null && open.machine() == member.number() ? open : null;
+    }
+
+    MachineState apartFromHarm(UnitReader.Facts unit, Member member, boolean seen) {
+        Node node = unit.snapshot().node(member.number());
+        Command command = command(unit, member);
         MachineState work = work(unit, member, command);
-        boolean removing =
-                work == MachineState.RESTARTING && command != null && command.action() == Command.Action.UNINSTALL;
-        if (!removing && !node.marks().isEmpty() && isUnhealthy(unit, member)) {
-            return MachineState.UNHEALTHY;
-        }
         if (work != null) {
             return work;
         }

@@ -75,7 +75,12 @@ public record Clearance(
     /// A ring that waits for an earlier ring of another product.
     ///
     /// @param all whether all its machines wait, and not only the assigned ones
-    public record RingWait(int ring, boolean all, Message why) {}
+    public record RingWait(int ring, boolean all, Message why) {
+        /// The id of the other product's rollout.
+        public String rollout() {
+            return why.arguments().getLast().toString();
+        }
+    }
 
     public record HeldTrial(int ring, String machine) {}
 

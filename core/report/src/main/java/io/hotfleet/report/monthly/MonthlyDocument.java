@@ -70,16 +70,22 @@ public final class MonthlyDocument {
         return language.render(() -> new View(
                 document.summary.verdict(),
                 document.summary.tiles(),
-                document.part(MonthlyTable.unprotected(machines, zone)),
-                document.tables(machines).map(document::part).toList()));
+                document.part(MonthlyTable.unprotectedByState(machines, zone)),
+                document.tables(machines, MonthlyTable.Reader.CONSOLE)
+                        .map(document::part)
+                        .toList()));
     }
 
     private Stream<MonthlyTable> tables(List<MonthlyMachine> machines) {
+        return tables(machines, MonthlyTable.Reader.AUDITOR);
+    }
+
+    private Stream<MonthlyTable> tables(List<MonthlyMachine> machines, MonthlyTable.Reader reader) {
         return Stream.concat(
                 Stream.of(
                         MonthlyTable.approvals(report),
                         MonthlyTable.exceptions(report),
-                        MonthlyTable.servers(report, machines)),
+                        MonthlyTable.servers(report, machines, reader)),
                 Stream.of(MonthlyTable.events(machines, false), MonthlyTable.groupedCves(report.cves()))
                         .filter(table -> !table.rows().isEmpty()));
     }
@@ -189,7 +195,7 @@ public final class MonthlyDocument {
                                                         : summary.zone().getId())),
                                         summary.verdict().stream().map(List::<Object>of))
                                 .flatMap(Function.identity())),
-                sheet(MonthlyTable.servers(report, report.machines())),
+                sheet(MonthlyTable.servers(report, report.machines(), MonthlyTable.Reader.AUDITOR)),
                 sheet(MonthlyTable.events(report.machines(), true)),
                 sheet(MonthlyTable.approvals(report)),
                 sheet(MonthlyTable.exceptions(report)),

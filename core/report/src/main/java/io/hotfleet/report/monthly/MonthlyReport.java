@@ -2,6 +2,8 @@ package io.hotfleet.report.monthly;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.fleet.Exposure;
+import io.hotfleet.domain.fleet.ServerState;
+import io.hotfleet.domain.fleet.ServerStatus;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
@@ -54,6 +56,7 @@ public record MonthlyReport(
     /// @param exceptions the first of those that concerned it, as positions in the report's list, from 1
     /// @param joined set if it was registered during the month, as `left` if it was removed
     /// @param cause why it was not patched at the end; null if it was, or if that was not recorded
+    /// @param standing its state now; null once the month has ended
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MonthlyMachine(
             String name,
@@ -73,7 +76,31 @@ public record MonthlyReport(
             @Nullable Instant joined,
             @Nullable Instant left,
             @Nullable String patchGroup,
-            @Nullable Exposure cause) {}
+            @Nullable Exposure cause,
+            @Nullable ServerStatus standing) {
+        /// As the console shows it. Nothing is planned or installing any more in a month that has ended.
+        public ServerStatus shownStatus() {
+            if (standing != null) {
+                return standing;
+            }
+            ServerState ended =
+                    switch (state) {
+                        case PATCHED -> ServerState.PROTECTED;
+                        case UNKNOWN -> ServerState.UNKNOWN;
+                        case MISSING -> lackingState();
+                    };
+            boolean crashed = events.stream().anyMatch(event -> event.kind() == MonthlyEventKind.STOP_ERROR);
+            return ServerStatus.ofProtection(ended.name(), cause)
+                    .withHarm(crashed ? MonthlyEventKind.STOP_ERROR.name() : null);
+        }
+
+        private ServerState lackingState() {
+            if (cause != null && cause.is(Exposure.ExposureCause.FAILED)) {
+                return ServerState.FAILED;
+            }
+            return missing.windows().isEmpty() ? ServerState.NO_UPDATE : ServerState.WAITING;
+        }
+    }
 
     /// @param patchedAt since when it has had the month's update without interruption; null if it lacks it or that is
     /// unknown

@@ -3,9 +3,14 @@ package io.hotfleet.report.monthly;
 import static io.hotfleet.report.wording.Language.tr;
 
 import io.hotfleet.domain.fleet.Exposure;
+import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.domain.fleet.ServerState;
+import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.PageText;
+import io.hotfleet.domain.message.StatusText;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyCve;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMachine;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMissing;
@@ -42,30 +47,64 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
             .thenComparing(one -> one.missing().others().isEmpty()
                     && !Boolean.TRUE.equals(one.exposure().late()));
 
+    /// The console shows a server's state as on its other pages. Downloads only say whether it was patched.
+    enum Reader {
+        CONSOLE,
+        AUDITOR
+    }
+
     /// The servers that were not patched at the end, with one row for each cause.
     static MonthlyTable unprotected(List<MonthlyMachine> machines, ZoneId zone) {
-        Map<Message, List<MonthlyMachine>> byCause = machines.stream()
+        return unprotected(machines, tr("Cause"), MonthlyTable::label, MonthlyTable::label, one -> cause(one)
+                .reason()
+                .words()
+                .text(Language.locale(), zone));
+    }
+
+    /// The same for the console, with the states and first causes of its other pages.
+    static MonthlyTable unprotectedByState(List<MonthlyMachine> machines, ZoneId zone) {
+        return unprotected(
+                machines,
+                tr("Result"),
+                one -> row(
+                        stateOf(one),
+                        one.standing() == null ? label(one) : one.standing().cause()),
+                MonthlyTable::stateOf,
+                one -> firstCause(one).text(Language.locale(), zone));
+    }
+
+    private static Message firstCause(MonthlyMachine machine) {
+        FleetProblem.Text reason = machine.shownStatus().reason();
+        if (reason == null) {
+            return machine.standing() == null ? ExposureText.WHY_NOT_RECORDED.of() : Message.verbatim("");
+        }
+        return PageText.withoutOptions(reason.words());
+    }
+
+    private static MonthlyTable unprotected(
+            List<MonthlyMachine> machines,
+            String heading,
+            Function<MonthlyMachine, Object> kind,
+            Function<MonthlyMachine, String> label,
+            Function<MonthlyMachine, String> reason) {
+        Map<Object, List<MonthlyMachine>> byCause = machines.stream()
                 .filter(one -> one.left() == null && one.state() != MonthlyReport.MonthlyState.PATCHED)
-                .collect(Collectors.groupingBy(
-                        one -> cause(one).label().words(), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(kind, LinkedHashMap::new, Collectors.toList()));
         return new MonthlyTable(
                 "unprotected",
                 tr("Unprotected servers"),
                 List.of(
-                        Column.wrapped(tr("Cause")),
+                        Column.wrapped(heading),
                         Column.number(tr("Servers")),
                         Column.wrapped(tr("Which")),
                         Column.wrapped(tr("Reason"))),
                 byCause.values().stream()
                         .sorted(Comparator.comparingInt(same -> -same.size()))
                         .map(same -> row(
-                                label(same.getFirst()),
+                                label.apply(same.getFirst()),
                                 same.size(),
                                 first(NAMES_MAX, ", ", same.stream().map(MonthlyMachine::name)),
-                                first(REASONS_MAX, "; ", same.stream().map(one -> cause(one)
-                                        .reason()
-                                        .words()
-                                        .text(Language.locale(), zone)))))
+                                first(REASONS_MAX, "; ", same.stream().map(reason))))
                         .toList());
     }
 
@@ -128,7 +167,22 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                         .toList());
     }
 
-    static MonthlyTable servers(MonthlyReport report, List<MonthlyMachine> machines) {
+    private static String stateOf(MonthlyMachine machine) {
+        ServerStatus status = machine.shownStatus();
+        Message state = ServerState.label(status.state());
+        return (status.harm() == null ? state : StatusText.STATE_WITH_HARM.of(state))
+                .text(Language.locale(), ZoneOffset.UTC);
+    }
+
+    private static String resultOf(MonthlyMachine machine) {
+        return switch (machine.state()) {
+            case PATCHED -> machine.missing().others().isEmpty() ? tr("patched") : tr("partly patched");
+            case MISSING -> tr("not patched");
+            case UNKNOWN -> tr("unknown");
+        };
+    }
+
+    static MonthlyTable servers(MonthlyReport report, List<MonthlyMachine> machines, Reader reader) {
         // Where every server is new, saying so of each would bury the other notes.
         boolean firstMonth = report.machines().stream().allMatch(one -> one.joined() != null);
         return new MonthlyTable(
@@ -151,12 +205,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                         .map(one -> row(
                                 one.name(),
                                 TableFindings.label(one.patchGroup(), one.ring()),
-                                switch (one.state()) {
-                                    case PATCHED ->
-                                        one.missing().others().isEmpty() ? tr("patched") : tr("partly patched");
-                                    case MISSING -> tr("not patched");
-                                    case UNKNOWN -> tr("unknown");
-                                },
+                                reader == Reader.CONSOLE ? stateOf(one) : resultOf(one),
                                 one.kb(),
                                 one.exposure().patchedAt(),
                                 orUnknown(one.exposure().days()),
@@ -164,7 +213,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                                 one.restarts(),
                                 orUnknown(one.cvesClosed()),
                                 missing(one.missing()),
-                                notes(one, report.month(), firstMonth)))
+                                notes(one, report.month(), firstMonth, reader == Reader.AUDITOR)))
                         .toList());
     }
 
@@ -299,11 +348,11 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                 .collect(Collectors.joining(", "));
     }
 
-    private static String notes(MonthlyMachine one, YearMonth month, boolean firstMonth) {
+    private static String notes(MonthlyMachine one, YearMonth month, boolean firstMonth, boolean namesCause) {
         YearMonth since = one.missing().since();
         Long lapse = one.exposure().lapseMinutes();
         return Stream.of(
-                        one.cause() == null ? null : label(one),
+                        one.cause() == null || !namesCause ? null : label(one),
                         Boolean.TRUE.equals(one.exposure().late())
                                 ? tr(
                                         "deadline missed for %s",

@@ -60,6 +60,7 @@ class MonthlyDocumentTest {
                             null,
                             null,
                             null,
+                            null,
                             null),
                     new MonthlyMachine(
                             "sql-1",
@@ -83,7 +84,8 @@ class MonthlyDocumentTest {
                             null,
                             null,
                             null,
-                            Exposure.ExposureCause.ON_HOLD.because(HoldText.HELD_WITHOUT_REASON.of("close"), null))),
+                            Exposure.ExposureCause.ON_HOLD.because(HoldText.HELD_WITHOUT_REASON.of("close"), null),
+                            null)),
             List.of(new MonthlyRecord(
                     MonthlyRecordKind.APPROVAL,
                     "2026-11-" + PRODUCT,

@@ -482,7 +482,7 @@ class DirectoryTest {
     })
     void aLinkInWebmailArrivesAtItsPage(
             String locale, String userLabel, String passwordLabel, String failed, Visitor visitor) {
-        String linked = url + "/fleets/lab/rollouts";
+        String linked = url + "/fleets/lab/holds";
         Page page = visitor.at(url, new NewContextOptions().setLocale(locale).setIgnoreHTTPSErrors(true));
         page.route(
                 "https://mail.example/",

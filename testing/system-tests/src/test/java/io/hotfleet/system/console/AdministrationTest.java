@@ -110,7 +110,7 @@ class AdministrationTest {
         assertThat(page.innerText("[data-effect]")).contains("get no more updates: sql-3");
         assertThat(visitor.barriers(page, "take-out")).isEmpty();
         press(page, "Remove from fleet");
-        page.navigate("/fleets/finished/rollouts");
+        page.navigate("/fleets/finished");
         follow(page, "Windows Server 2025");
         String fleet = SharedStack.url("patch-service") + "/api/v1/fleets/finished";
         page.request().put(fleet + "/clock", asAdmin().setData(Map.of("factor", 120)));

@@ -94,9 +94,9 @@ class AnswersInBrowserTest {
         page.locator("h1 .UNDOING").waitFor();
         // After their soak, the other products await a decision, while the removal only waits for its window.
         page.navigate(map);
-        page.locator("#current .HELD:text-is('held')").first().waitFor();
+        page.locator("#rollouts .HELD:text-is('held')").first().waitFor();
         checkThatTheClockWaits(map);
-        assertThat(page.locator("#current .UNDOING").count()).isOne();
+        assertThat(page.locator("#rollouts .UNDOING").count()).isOne();
     }
 
     @Test
@@ -175,15 +175,16 @@ class AnswersInBrowserTest {
     /// @param further gets the name of each page while it is open
     private void checkPages(String map, int servers, Consumer<String> further) {
         page.navigate(map);
-        checkFirstScreen("#needs", ".frozen", "#tonight", ".tile");
+        checkFirstScreen("#needs", ".frozen", "#nights a[href*=night]", "#protected", ".tile");
         checkFirstProblem();
         further.accept("first-map");
+        checkTotals(servers);
 
         page.navigate("/");
         checkFirstScreen("#next-night a", "#figures", "#trend svg", "#needs", "#fleets");
         checkFirstProblem();
         further.accept("overview");
-        assertThat(page.innerText("#next-night")).contains("held servers");
+        assertThat(page.innerText("#next-night")).contains("waiting servers");
         assertThat(page.innerText("#next-restart")).startsWith("Next restart");
         assertThat(page.request().get(page.getAttribute("#saved a", "href")).text())
                 .contains("Restarts saved this year: " + page.innerText("#saved a"));
@@ -200,7 +201,7 @@ class AnswersInBrowserTest {
         checkFirstScreen("tbody tr:nth-child(5) time");
         assertThat(page.locator("thead th").allInnerTexts())
                 .containsExactly("Machine ↑", "Operating system", "Patch group", "Status", "Next night");
-        assertThat(page.locator("td[data-slot] .HELD").count()).isPositive();
+        assertThat(page.innerText("tbody")).contains("waits for your decision on November 2026, Windows Server 2025");
         further.accept("first-machines");
     }
 

@@ -49,7 +49,6 @@ class ConsoleBench {
             "/fleets/large",
             "/fleets/large/summary",
             "/fleets/large/costs",
-            "/fleets/large/rollouts",
             "/fleets/large/rollouts/2025-10-windows-server-2025",
             "/");
 
@@ -85,7 +84,7 @@ class ConsoleBench {
     }
 
     private void changes(Page page) {
-        page.navigate("/fleets/watched/rollouts");
+        page.navigate("/fleets/watched");
         Visitor.follow(page, "Windows Server 2025");
         List<Long> times = new ArrayList<>();
         for (int change = 0; change < CHANGES; change++) {

@@ -22,7 +22,7 @@ class ConsoleOutageTest {
         assertThat(visitor.barriers(page, "sign-in")).isEmpty();
         page.getByLabel("Token").fill(SharedStack.token(SharedStack.CLI));
         Visitor.press(page, "Sign in");
-        page.navigate("/fleets/outage/rollouts");
+        page.navigate("/fleets/outage");
         Visitor.follow(page, "Windows Server 2025");
 
         try {

@@ -40,7 +40,7 @@ class ConsoleTest {
         "release, /releases/windows-server-2025/KB5070881",
         "machines, /fleets/looked-at/machines",
         "machine, /fleets/looked-at/machines/web-018",
-        "rollouts, /fleets/looked-at/rollouts",
+        "month, /fleets/looked-at",
         "fleet, /fleets/looked-at/summary",
         "fleets, /fleets",
         "all-rollouts, /rollouts?all=true",
@@ -140,7 +140,7 @@ class ConsoleTest {
 
     @Test
     void anOperatorSteersARolloutWhileAViewerWatches() {
-        page.navigate("/fleets/steered/rollouts");
+        page.navigate("/fleets/steered");
         click("Windows Server 2025");
         Page operator = visitor.signedOut(new NewContextOptions());
         String token = SharedStack.CLI
@@ -265,7 +265,7 @@ class ConsoleTest {
         Page tokyo = visitor.signedIn(
                 "operator", new NewContextOptions().setTimezoneId("Asia/Tokyo").setLocale("en-GB"));
 
-        tokyo.navigate("/fleets/steered/rollouts");
+        tokyo.navigate("/fleets/steered");
         tokyo.navigate(tokyo.getAttribute("tbody th a", "href"));
 
         assertThat(tokyo.innerText("#now time")).matches("15 Jan 2025, 09:\\d\\d GMT\\+9");

@@ -52,7 +52,7 @@ class DemoInBrowserTest {
 
         // 18 servers need no restart in two months; the crash and the undo cost one restart each.
         assertThat(page.innerText("#story b")).isEqualTo("34 restarts saved.");
-        page.locator(".tile.is-DONE").nth(19).waitFor();
+        page.locator(".tile.is-PROTECTED").nth(19).waitFor();
         assertThat((Integer) page.evaluate("chapters.size")).isGreaterThan(2);
         assertThat(page.innerText("#needs")).contains("Nothing needs you");
 

@@ -61,7 +61,9 @@ class ExposureInBrowserTest {
                 .contains("does not know CVE-2099-0001")
                 .doesNotContain("web-1");
         search(CUMULATIVE);
-        assertThat(page.locator(".exposure summary").allInnerTexts()).hasSize(3).containsOnly("Update undone");
+        assertThat(page.innerText("tr:has-text('web-1') .cause")).isEqualTo("waits for the hold “Inventur”");
+        assertThat(page.innerText("tr:has-text('web-2') .cause"))
+                .startsWith("waits for you to choose the cumulative update " + CUMULATIVE);
         assertThat(visitor.barriersInBothLanguages(page, "exposed")).isEmpty();
 
         assertThat(SharedStack.CLI
@@ -94,12 +96,20 @@ class ExposureInBrowserTest {
         press(page, "Install " + CUMULATIVE);
         page.request().post(FLEET + "/resume");
         page.navigate(FLEET);
-        page.locator(".tile.is-DONE:has-text('last-1')").waitFor();
+        page.locator(".tile.is-PROTECTED:has-text('last-1')").waitFor();
 
         page.navigate(FLEET + "/report?month=2026-11");
         assertThat(page.locator("main tbody").first().innerText())
-                .contains("On hold", "web-1", "Inventur")
+                .contains("waiting", "web-1", "Inventur")
                 .doesNotContain("web-2", "last-1");
+        page.navigate(FLEET);
+        page.locator(".month-head h2:text-is('December 2026')").waitFor();
+        follow(page, "November 2026");
+        assertThat(page.innerText("#protected")).contains("3 of 4", "1 waiting");
+        assertThat(page.innerText(".tile.is-WAITING")).contains("web-1");
+        assertThat(page.innerText("#rollouts")).contains("undone", CUMULATIVE).doesNotContain("December");
+        assertThat(visitor.barriersInBothLanguages(page, "earlier-month")).isEmpty();
+
         page.navigate(FLEET);
         page.click(".tile.on-hold");
         assertThat(page.url()).endsWith(FLEET + "/machines/web-1");

@@ -35,12 +35,12 @@ class IncidentInBrowserTest {
                   rings: [{name: Test, soak: 2h}, {name: Broad, share: 100%, window: "Sat 22:00-04:00"}]
                 """, "--from=2026-12", "--faulty=KB5133464");
         page = visitor.signedIn("operator", new NewContextOptions().setTimezoneId("Asia/Tokyo"));
-        page.navigate(FLEET + "/rollouts");
+        page.navigate(FLEET);
         page.locator(".month tbody tr").nth(1).waitFor();
         // The fleet is still paused.
-        page.locator(".month summary:has(.HELD):not(:has(.RUNNING))").waitFor();
+        page.locator(".month:has(.HELD):not(:has(.RUNNING))").waitFor();
         page.request().post(FLEET + "/resume");
-        page.locator(".month summary:has(.STOPPED):has(.harm)").waitFor();
+        page.locator(".month:has(.STOPPED):has(.harm)").waitFor();
     }
 
     @AfterAll
@@ -78,12 +78,15 @@ class IncidentInBrowserTest {
     }
 
     @Test
-    void aMonthIsOneRowWithItsProductsAndTheChartOfItsReport(Visitor visitor) {
-        page.navigate(FLEET + "/rollouts");
+    void theMonthHasItsProductsAndTheChartOfItsReport(Visitor visitor) {
+        page.navigate(FLEET);
 
-        assertThat(page.innerText(".month summary")).contains("December 2026", "1 unhealthy", "1 of 5");
+        assertThat(page.innerText(".month-head")).contains("December 2026");
+        assertThat(page.innerText("#protected")).contains("1 of 5", "4 waiting", "1 with trouble");
+        assertThat(page.innerText(".tile.harmed")).contains("pilot", "protected, stop error");
         assertThat(page.locator(".month tbody th").allInnerTexts())
                 .containsExactlyInAnyOrder("Windows Server 2022", "Windows Server 2016");
+        page.click(".month > details > summary");
         assertThat(page.getAttribute(".month .protection svg", "aria-label")).endsWith("1 of 5");
         assertThat(visitor.barriersInBothLanguages(page, "months")).isEmpty();
 
@@ -99,7 +102,7 @@ class IncidentInBrowserTest {
         follow(page, "pilot");
         page.locator(".identity time").waitFor();
 
-        assertThat(page.innerText("h1")).isEqualTo("pilot unhealthy");
+        assertThat(page.innerText("h1")).isEqualTo("pilot protected stop error");
         assertThat(page.innerText(".identity"))
                 .containsSubsequence("Windows Server 2022", "dns", "Test", "18:00-23:30", "its own", "Jan 2027");
         assertThat(visitor.barriersInBothLanguages(page, "server")).isEmpty();
@@ -113,7 +116,7 @@ class IncidentInBrowserTest {
 
         page.getByLabel("Show times in").selectOption("browser");
         assertThat(page.innerText(started)).endsWith("GMT+9");
-        page.navigate(FLEET + "/rollouts");
+        page.navigate(FLEET);
         assertThat(page.innerText(".month time")).endsWith("GMT+9");
 
         page.getByLabel("Show times in").selectOption("");

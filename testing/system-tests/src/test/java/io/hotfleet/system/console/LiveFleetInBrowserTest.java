@@ -57,7 +57,7 @@ class LiveFleetInBrowserTest {
 
     @Test
     void aRolloutShowsSoakGateAndWindows(Visitor visitor) {
-        page.navigate("/fleets/ringed/rollouts");
+        page.navigate("/fleets/ringed");
 
         follow(page, "Windows Server 2025");
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The map of a small and of a large fleet, the overview, and the ways from there to every other page.
+/// The month of a small and of a large fleet, the overview, and the ways from there to every other page.
 @ExtendWith({SharedStack.class, Visit.class})
 @Tag("slow")
 class MapInBrowserTest {
@@ -46,15 +46,19 @@ class MapInBrowserTest {
     @Test
     void aTileChangesItsShapeWithoutAReload(Visitor visitor) throws IOException, InterruptedException {
         page.navigate("/fleets/mapped");
-        assertThat(page.locator(".cluster use[href='#is-NO_AGENT']").count()).isEqualTo(3);
+        assertThat(page.locator(".cluster .tile span").allInnerTexts())
+                .hasSize(3)
+                .containsOnly("waiting (no agent)");
+        page.focus(".tile >> nth=2");
 
         SampleFleet.startCommand(small.fleet());
 
-        assertThat(page.innerText(".tile:has(use[href='#is-RESTARTING'])")).contains("sql-", "restarting");
+        assertThat(page.innerText(".tile:has(use[href='#is-RESTARTING'])")).contains("sql-", "installing (restarting)");
+        assertThat(page.locator(".tile:focus").count()).as("the focus stays").isOne();
         assertThat(page.innerText("#needs")).contains("2 machines have no agent yet");
         assertThat(page.innerText("#tonight b")).isEqualTo("3 machines restart.");
         assertThat(visitor.barriersInBothLanguages(page, "map")).isEmpty();
-        page.click(".tile.is-RESTARTING");
+        page.click(".tile.is-INSTALLING");
         assertThat(page.url()).contains("/fleets/mapped/machines/sql-");
     }
 
@@ -69,7 +73,8 @@ class MapInBrowserTest {
                 .isEqualTo("1 machine is offline");
         assertThat(visitor.barriersInBothLanguages(page, "overview")).isEmpty();
         follow(page, "counted");
-        assertThat(page.innerText(".aggregate")).contains("1 offline", "500 without agent");
+        assertThat(page.innerText(".aggregate")).contains("501 waiting");
+        assertThat(page.innerText(".tile")).contains("offline");
         assertThat(page.locator(".tile b").allInnerTexts()).containsExactly("web-000007");
         assertThat(visitor.barriersInBothLanguages(page, "map-large")).isEmpty();
     }
@@ -84,6 +89,14 @@ class MapInBrowserTest {
                 .contains("counted: 1 machine", "web-000500")
                 .doesNotContain("mapped");
         assertThat(visitor.barriersInBothLanguages(page, "machine-search")).isEmpty();
+    }
+
+    @Test
+    void theFormerListOfRolloutsLeadsToThisMonth() {
+        page.navigate("/fleets/mapped/rollouts");
+
+        assertThat(page.url()).endsWith("/fleets/mapped");
+        assertThat(page.innerText("#rollouts")).contains("January 2025", "Windows Server 2025");
     }
 
     @Test

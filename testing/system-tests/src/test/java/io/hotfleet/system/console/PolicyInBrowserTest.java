@@ -185,7 +185,7 @@ class PolicyInBrowserTest {
 
     @Test
     void expeditePageLoadsItsEffectForTheChosenOptions() {
-        page.navigate("/fleets/edited/rollouts");
+        page.navigate("/fleets/edited");
         follow(page, "Windows Server 2025");
         follow(page, "Expedite");
         page.locator("[data-effect] :text('unless you allow restarts')").waitFor();
@@ -290,7 +290,7 @@ class PolicyInBrowserTest {
 
     @Test
     void aRolloutThatNeedsApprovalIsApproved() throws IOException, InterruptedException {
-        page.navigate("/fleets/edited/rollouts");
+        page.navigate("/fleets/edited");
         follow(page, "Windows Server 2025");
         follow(page, "Approve");
         page.getByLabel("Change request").fill("CHG-17");

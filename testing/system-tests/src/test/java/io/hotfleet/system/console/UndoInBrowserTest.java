@@ -110,7 +110,7 @@ class UndoInBrowserTest {
 
     private static void decideAboutMachines(Visitor visitor) {
         page.navigate("/fleets");
-        assertThat(page.innerText("tr:has-text('crashing')")).contains("2 unhealthy");
+        assertThat(page.innerText("tr:has-text('crashing')")).contains("2 with trouble");
         page.navigate(FLEET + "/machines?unhealthy=true");
         assertThat(page.locator("tbody tr").allInnerTexts()).hasSize(2).allMatch(row -> row.contains("stop error"));
 
@@ -118,7 +118,7 @@ class UndoInBrowserTest {
         follow(page, "Accept machines");
         assertThat(visitor.barriers(page, "accept")).isEmpty();
         press(page, "Accept machines");
-        assertThat(page.innerText("h1")).contains("2 unhealthy (1 accepted)");
+        assertThat(page.innerText("h1")).contains("2 with trouble (1 accepted)");
 
         follow(page, "Skip machines");
         page.getByLabel("Machines, separated").fill("web-1, web-2, web-3");

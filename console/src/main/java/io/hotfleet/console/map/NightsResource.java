@@ -1,0 +1,97 @@
+package io.hotfleet.console.map;
+
+import io.hotfleet.api.FleetMap;
+import io.hotfleet.api.ProtectionTotals;
+import io.hotfleet.domain.fleet.PatchNight;
+import io.hotfleet.domain.fleet.ServerState;
+import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.domain.time.PatchTuesday;
+import io.quarkus.qute.TemplateInstance;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/// The part of a fleet's first page that needs a plan, and is therefore not polled: the month's remaining nights, and
+/// the night of each tile.
+@Path("/fleets/{fleet}/nights")
+@Produces(MediaType.TEXT_HTML)
+@RunOnVirtualThread
+class NightsResource {
+    /// A larger fleet is planned only on request.
+    private static final int MACHINES_MAX = 5_000;
+
+    private static final int NIGHTS_SHOWN_MAX = 4;
+
+    private final Maps maps;
+
+    NightsResource(@RestClient Maps maps) {
+        this.maps = maps;
+    }
+
+    /// @param isNextMonth whether nothing is left to do, so that these are the nights of the coming release
+    /// @param further the number of nights that are not shown
+    /// @param installations each server's first one of the month's Windows update
+    record MonthNights(
+            String fleet,
+            UpdatePlan plan,
+            boolean isNextMonth,
+            List<PatchNight> nights,
+            int further,
+            Collection<UpdatePlan.Entry> installations)
+            implements TemplateInstance {}
+
+    /// Empty if the fleet is too large. A page loads the part again only when its address changes, which a server's
+    /// ordinary progress from planned to protected does not cause.
+    static Optional<String> address(FleetMap map) {
+        ProtectionTotals totals = map.totals();
+        int revision = Arrays.asList(
+                        map.at().truncatedTo(ChronoUnit.HOURS),
+                        map.machines(),
+                        totals.count(ServerState.WAITING),
+                        totals.count(ServerState.FAILED),
+                        totals.count(ServerState.PLANNED) > 0,
+                        map.paused(),
+                        map.freezes(),
+                        map.unapproved(),
+                        map.rollouts().stream()
+                                .map(one -> Arrays.asList(one.state(), one.expedited()))
+                                .toList())
+                .hashCode();
+        return map.machines() > MACHINES_MAX
+                ? Optional.empty()
+                : Optional.of("/fleets/%s/nights#%d".formatted(map.fleet(), revision));
+    }
+
+    @GET
+    public TemplateInstance show(@PathParam("fleet") String fleet) {
+        UpdatePlan plan = maps.plan(fleet).received();
+        List<PatchNight> nights = PatchNight.of(plan);
+        List<PatchNight> shown = nights.stream().limit(NIGHTS_SHOWN_MAX).toList();
+
+        Map<String, UpdatePlan.Entry> installations = new HashMap<>();
+        if (plan.totals().machines() <= Band.TILES_MAX) {
+            plan.timed().stream()
+                    .filter(entry -> entry.action() == UpdatePlan.Action.INSTALL && !entry.onlyOthers())
+                    .filter(entry -> plan.month().equals(entry.month()))
+                    .forEach(entry -> installations.putIfAbsent(entry.name(), entry));
+        }
+        return new MonthNights(
+                fleet,
+                plan,
+                !plan.month().isBefore(PatchTuesday.nextMonth(plan.from())),
+                shown,
+                nights.size() - shown.size(),
+                installations.values());
+    }
+}

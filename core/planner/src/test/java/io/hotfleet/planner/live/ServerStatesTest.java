@@ -1,0 +1,159 @@
+package io.hotfleet.planner.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.domain.fleet.Protection;
+import io.hotfleet.domain.fleet.ServerStatus;
+import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.progress.ServerStates;
+import io.hotfleet.planner.progress.UnitReader;
+import io.hotfleet.planner.restart.FleetHold;
+import io.hotfleet.planner.rollout.RolloutId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// The state that pages show for each server, and its first cause.
+class ServerStatesTest extends FleetStory {
+    private static final String NAMED_RINGS = """
+            'rings': [{'name': 'test', 'machines': ['test-*'], 'soakMinutes': 120},
+              {'name': 'early', 'machines': ['early-*'], 'soakMinutes': 120},
+              {'name': 'late', 'sharePercent': 100}]""";
+
+    private void createRings(String... settings) {
+        create(Stream.concat(Stream.of(NAMED_RINGS), Stream.of(settings)).toArray(String[]::new));
+        servers("test", 1);
+        servers("early", 2);
+        servers("late", 1);
+        settle();
+    }
+
+    @Test
+    void aServerIsPlannedThenInstallingThenProtected() {
+        createRings();
+        assertThat(states()).containsOnly("PLANNED");
+
+        slot("test-1", "agent");
+        assertThat(states()).containsExactly("INSTALLING", "PLANNED", "PLANNED", "PLANNED");
+
+        finish("test-1");
+        fleet.releaseSlot(number("test-1"));
+        settle();
+        assertThat(states()).containsExactly("PROTECTED", "PLANNED", "PLANNED", "PLANNED");
+    }
+
+    @Test
+    void aCrashedServerHasTheUpdateAndShowsItsHarmWhileTheOthersWaitForTheDecision() {
+        createRings(GATE);
+        work();
+        crash("test-1");
+        settle();
+
+        assertThat(states()).containsExactly("PROTECTED", "WAITING", "WAITING", "WAITING");
+        assertThat(of("test-1").harm()).isEqualTo("STOP_ERROR");
+        assertThat(reason("late-1")).isEqualTo("waits for your decision on " + FEBRUARY);
+        assertThat(of("late-1").rollout()).isEqualTo(FEBRUARY);
+
+        steer(FEBRUARY).undo();
+        settle();
+        assertThat(of("test-1").cause()).isEqualTo("REMOVAL_DUE");
+
+        work();
+        assertThat(states()).containsOnly("WAITING");
+        assertThat(of("test-1").harm()).isNull();
+        assertThat(reason("late-1")).startsWith("waits for you to choose the cumulative update " + CUMULATIVE);
+    }
+
+    @Test
+    void aServerOfAnotherProductWaitsFirstForTheDecisionAndThenForItsOwnResume() {
+        createRings(AUTO);
+        older("late-old", null);
+        work();
+        crash("test-1");
+        settle();
+        assertThat(reason("late-old")).isEqualTo("waits for your decision on " + FEBRUARY);
+
+        steer(FEBRUARY).undo();
+        work();
+        assertThat(reason("late-old")).startsWith("waits for you to resume " + OLDER_FEBRUARY);
+        assertThat(of("late-old").rollout()).isEqualTo(OLDER_FEBRUARY);
+    }
+
+    @Test
+    void laterRingsWaitForAHoldBeforeTheRolloutHasReachedIt() {
+        createRings();
+        hold("early-1");
+        settle();
+
+        assertThat(states()).containsExactly("PLANNED", "WAITING", "PLANNED", "WAITING");
+        assertThat(reason("early-1")).isEqualTo("waits for the hold “change freeze”");
+        assertThat(reason("late-1")).isEqualTo("comes after early-1, which waits for the hold “change freeze”");
+    }
+
+    @Test
+    void aHoldThatLetsRingsContinueDelaysOnlyItsServer() {
+        createRings();
+        fleet.hold(new FleetHold("audit", null, "early-1", null, "Audit", now, Instant.parse("2025-03-04T10:00:00Z"))
+                .lettingRingsContinue(true));
+        settle();
+
+        assertThat(states()).containsExactly("PLANNED", "WAITING", "PLANNED", "PLANNED");
+        assertThat(reason("early-1")).isEqualTo("waits for the hold “Audit” until 2025-03-04T10:00:00Z");
+    }
+
+    @Test
+    void nothingIsPlannedWithoutAnApprovalOrWhileTheRolloutIsPaused() {
+        createRings(APPROVAL);
+        assertThat(reason("late-1")).isEqualTo("waits for you to approve " + FEBRUARY);
+
+        fleet.approve(new RolloutId(FEBRUARY));
+        settle();
+        assertThat(states()).containsOnly("PLANNED");
+
+        steer(FEBRUARY).pause();
+        settle();
+        assertThat(reason("late-1")).isEqualTo("waits for you to resume " + FEBRUARY);
+    }
+
+    @Test
+    void aFailedServerIsNotWaitingAndOneThatIsDownIsNotPlanned() {
+        create();
+        servers("web", 2);
+        settle();
+        answer("web-1", Outcome.FAILED, null);
+        switchOff("web-2");
+
+        assertThat(states()).containsExactly("FAILED", "WAITING");
+        assertThat(of("web-2").cause()).isEqualTo("OFFLINE");
+    }
+
+    private List<String> states() {
+        return fleet.context()
+                .topology()
+                .machines()
+                .map(member -> of(member.name()).state())
+                .toList();
+    }
+
+    private String reason(String machine) {
+        return of(machine).reason().text();
+    }
+
+    private ServerStatus of(String machine) {
+        UnitReader reader = new UnitReader(fleet.context(), fleet.context().gates(fleet.rollouts()));
+        Member member = fleet.context().topology().machine(number(machine));
+        UnitReader.Facts unit = reader.read(
+                        IntStream.of(fleet.context().topology().unitNumberOf(member.number())))
+                .getFirst();
+        return new ServerStates(reader, fleet.rollouts(), ServerStatesTest::inFebruary).of(unit, member, true);
+    }
+
+    /// The monthly report's rule is in another module. patch-service's `MapTest` has both together.
+    private static Protection inFebruary(String product, String kb, boolean failed) {
+        return Set.of(HOTPATCH, CUMULATIVE, OLDER_UPDATE).contains(kb) ? Protection.PROTECTED : Protection.WAITING;
+    }
+}
