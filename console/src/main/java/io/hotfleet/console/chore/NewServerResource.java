@@ -158,7 +158,8 @@ class NewServerResource {
                         name,
                         Address.required("/system", form.system),
                         String.join(";", roles(form)),
-                        window == null ? "" : window.text())
+                        window == null ? "" : window.text(),
+                        Objects.toString(Address.orNull(form.domain), ""))
                 .map(cell -> '"' + cell.replace("\"", "\"\"") + '"')
                 .collect(Collectors.joining(","));
         // Until it is in its ring it may have no window, but it has no agent yet either.
@@ -169,7 +170,7 @@ class NewServerResource {
                 .binaryFileUpload(
                         "files",
                         "form.csv",
-                        Buffer.buffer("name,product,roles,window\n" + row + "\n"),
+                        Buffer.buffer("name,product,roles,window,domain\n" + row + "\n"),
                         MediaType.APPLICATION_OCTET_STREAM));
     }
 

@@ -277,12 +277,14 @@ class SetupAndChoresTest {
         page.selectOption("[name=system]", "Windows Server 2025 Standard");
         page.selectOption("[name=ring]", "Pilot");
         page.fill("[name=roles]", "Domain Controller");
+        page.fill("[name=domain]", "corp.example");
         page.fill("[name=window]", "Thu 21:00-03:00");
         page.getByText("Next openings: Thu").waitFor();
         assertThat(visitor.barriersInBothLanguages(page, "new-server")).isEmpty();
         pressAndConfirm(page, "Add a server");
         assertThat(api.get("fleets/chores/groups").at("/items/0/machines").toString())
                 .contains("AD1", "AD5");
+        assertThat(page.textContent("main")).contains("corp.example");
     }
 
     private void editSelections(Page page) {
