@@ -1,15 +1,20 @@
 package io.hotfleet.patch.rollout;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.PauseTables;
 import io.hotfleet.patch.planner.store.RequestTables;
+import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.round.NextChange;
 import io.vertx.sqlclient.Row;
 import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
@@ -88,9 +93,22 @@ record SimulatedClock(LiveTransaction in) {
                 minute,
                 paused,
                 work.getBoolean(0),
-                work.getBoolean(2) || next.hasStalledRollout(),
+                (work.getBoolean(2) || next.hasStalledRollout()) && !isInOpeningBaseline(),
                 due,
                 soakEnds,
                 next.release());
+    }
+
+    /// A practice fleet that begins with a baseline is meant to reach the month after it, so a held server does not
+    /// keep its clock from the next release. A decision still does.
+    private boolean isInOpeningBaseline() {
+        FleetPlan plan = in.known().plan();
+        if (!plan.definition().forPractice()) {
+            return false;
+        }
+        YearMonth first = YearMonth.from(plan.definition().clock().at().atZone(ZoneOffset.UTC));
+        Instant nextRelease = PatchTuesday.releaseInstant(PatchTuesday.of(first.plusMonths(1)));
+        return in.minute() < Minutes.of(nextRelease)
+                && plan.catalogue().regular(Product.SERVER_2025.id(), first).baseline() != null;
     }
 }
