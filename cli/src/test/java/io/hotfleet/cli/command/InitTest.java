@@ -283,6 +283,22 @@ class InitTest {
     }
 
     @Test
+    void pacesWithEqualFiguresArePrintedAsOne() {
+        Result written = run(
+                "init",
+                "-",
+                "--zone=Europe/Berlin",
+                "--hotpatching=yes",
+                "--accept-proposals",
+                "--from",
+                "../examples/patch-list.csv");
+
+        assertThat(String.join("\n", written.err()))
+                .contains("--pace careful (in this file)", "--pace prompt has the same figures")
+                .doesNotContain("(the alternative)");
+    }
+
+    @Test
     void promptExampleNamesItsPilotsAndIsProtectedInDays() {
         String file = folder.resolve("fleet.yaml").toString();
 

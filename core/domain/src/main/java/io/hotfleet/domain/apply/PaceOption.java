@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.ProtectionDays;
 import io.hotfleet.domain.message.Message;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// What one pace would mean for a fleet.
@@ -19,6 +20,13 @@ public record PaceOption(Pace pace, Policy policy, List<ProtectionDays> days, Li
     /// Whether half of the servers and all of them are known to be protected after the same days.
     public boolean takesAsLongAs(PaceOption other) {
         return !days.isEmpty() && !figures().contains(null) && figures().equals(other.figures());
+    }
+
+    /// Whether the figures give no reason to prefer a pace, so that one can stand for both. Some may be unknown.
+    public static boolean haveEqualFigures(List<PaceOption> options) {
+        return options.size() > 1
+                && options.getFirst().figures().stream().anyMatch(Objects::nonNull)
+                && options.stream().map(PaceOption::figures).distinct().count() == 1;
     }
 
     private List<BigDecimal> figures() {
