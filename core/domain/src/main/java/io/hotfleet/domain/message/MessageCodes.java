@@ -1,10 +1,12 @@
 package io.hotfleet.domain.message;
 
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// Every [MessageCode], by its name.
-final class MessageCodes {
+public final class MessageCodes {
     static final Map<String, MessageCode> ALL = byName(
             ActionText.values(),
             ChangeText.values(),
@@ -35,6 +37,10 @@ final class MessageCodes {
             WindowsError.values());
 
     private MessageCodes() {}
+
+    public static Collection<MessageCode> all() {
+        return List.copyOf(ALL.values());
+    }
 
     private static Map<String, MessageCode> byName(MessageCode[]... enums) {
         Map<String, MessageCode> codes = new HashMap<>();

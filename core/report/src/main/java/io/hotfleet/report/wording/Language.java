@@ -22,6 +22,7 @@ public enum Language {
     DE(Locale.GERMAN);
 
     private static final ThreadLocal<Language> CHOSEN = ThreadLocal.withInitial(() -> EN);
+    private static final ThreadLocal<Rewording> REWORDING = ThreadLocal.withInitial(() -> Rewording.NONE);
 
     /// The arguments of diagnostics that are sentences themselves, and that stored reports may have without a code.
     private static final Set<String> PROSE_ARGUMENTS = Set.of("reason", "summary", "resources");
@@ -50,6 +51,16 @@ public enum Language {
         }
     }
 
+    public <T> T render(Rewording rewording, Supplier<T> report) {
+        Rewording outer = REWORDING.get();
+        REWORDING.set(rewording);
+        try {
+            return render(report);
+        } finally {
+            REWORDING.set(outer);
+        }
+    }
+
     /// Looks up a fixed text of a gate, a remedy or a step. A text without a translation stays English.
     public String translate(String english) {
         return this == DE ? German.FIXED.getOrDefault(english, english) : english;
@@ -57,12 +68,18 @@ public enum Language {
 
     /// A text of a report that may have been stored. Its English is parsed only if it has no usable code.
     public String stored(String english, Message message) {
-        if (this == EN) {
+        if (this == EN && !isReworded(message)) {
             return english;
         }
-        return Message.beside(english, message).equals(message)
-                ? render(() -> text(message))
-                : German.STORED.translate(english);
+        return Message.beside(english, message).equals(message) ? render(() -> text(message)) : uncodedText(english);
+    }
+
+    private String uncodedText(String english) {
+        return this == DE ? German.STORED.translate(english) : english;
+    }
+
+    private static boolean isReworded(Message message) {
+        return message != null && !REWORDING.get().message(message).equals(message);
     }
 
     /// A known issue's symptom, or a release's note or source. Empty if it has no translation, like any text that a
@@ -73,7 +90,7 @@ public enum Language {
 
     /// An English passage is translated if it is a fixed text, such as the name of a remedy or a shipped symptom.
     public List<Passage> passages(Message message) {
-        return message.passages(locale).stream()
+        return REWORDING.get().message(message).passages(locale).stream()
                 .map(passage -> passage.kind() != Passage.Kind.ENGLISH
                         ? passage
                         : catalogueText(passage.value())
@@ -110,7 +127,18 @@ public enum Language {
 
     /// The [#message], with the symptom of a known issue set apart if it stays English.
     public Sentence sentence(Diagnostic diagnostic) {
-        return this == EN ? Sentence.of(diagnostic.message()) : render(() -> germanSentence(diagnostic));
+        Optional<String> reworded = REWORDING.get().warning(diagnostic);
+        if (reworded.isPresent()) {
+            return Sentence.of(reworded.get());
+        }
+        return this == EN ? englishSentence(diagnostic) : render(() -> germanSentence(diagnostic));
+    }
+
+    private static Sentence englishSentence(Diagnostic diagnostic) {
+        Map<String, String> arguments = new HashMap<>(diagnostic.arguments());
+        arguments.replaceAll(
+                (name, value) -> EN.stored(value, diagnostic.messages().get(name)));
+        return Sentence.of(withArguments(diagnostic, arguments).message());
     }
 
     private static Sentence germanSentence(Diagnostic diagnostic) {
@@ -143,14 +171,18 @@ public enum Language {
 
     private static String germanMessage(Diagnostic diagnostic, Map<String, String> arguments) {
         String template = diagnostic.code().template();
-        return new Diagnostic(
-                        diagnostic.code(),
-                        diagnostic.severity(),
-                        diagnostic.location(),
-                        diagnostic.machines(),
-                        arguments,
-                        Map.of())
+        return withArguments(diagnostic, arguments)
                 .message(text -> text.equals(template) ? German.template(diagnostic.code()) : German.text(text));
+    }
+
+    private static Diagnostic withArguments(Diagnostic diagnostic, Map<String, String> arguments) {
+        return new Diagnostic(
+                diagnostic.code(),
+                diagnostic.severity(),
+                diagnostic.location(),
+                diagnostic.machines(),
+                arguments,
+                Map.of());
     }
 
     public static Locale locale() {
@@ -159,7 +191,7 @@ public enum Language {
 
     /// Translates a renderer's own text. A text without a translation stays as it is.
     public static String tr(String english, Object... values) {
-        String text = CHOSEN.get() == DE ? German.text(english) : english;
+        String text = REWORDING.get().text(CHOSEN.get() == DE ? German.text(english) : english);
         return values.length == 0 ? text : text.formatted(values);
     }
 
