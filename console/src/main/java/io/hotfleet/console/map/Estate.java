@@ -63,6 +63,16 @@ public record Estate(List<FleetMap> fleets, @Nullable String next) {
         return months.size() == 1 ? months.getFirst() : null;
     }
 
+    /// The fleets whose three answers are shown, because none of their agents has reported.
+    public List<FleetMap> withoutAgents() {
+        return fleets.stream().filter(AnswerParts::awaitsAgents).toList();
+    }
+
+    /// False while the answers take the place of the figures, which could only be unknown.
+    public boolean hasFigures() {
+        return !counted().stream().allMatch(AnswerParts::awaitsAgents);
+    }
+
     public boolean complete() {
         return fleets.stream().allMatch(map -> map.census() != null);
     }

@@ -39,6 +39,8 @@ class AssetResource {
             Map.entry("table.css", "text/css"),
             Map.entry("upload.js", "text/javascript"),
             Map.entry("answers.js", "text/javascript"),
+            Map.entry("answers.css", "text/css"),
+            Map.entry("practice.js", "text/javascript"),
             Map.entry("upload.css", "text/css"),
             Map.entry("rehearse.js", "text/javascript"),
             Map.entry("timeline.js", "text/javascript"));

@@ -6,7 +6,6 @@ import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.PageText;
 import io.hotfleet.domain.message.Passage;
-import io.hotfleet.report.wording.Language;
 import io.quarkus.qute.HtmlEscaper;
 import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateExtension;
@@ -33,7 +32,7 @@ final class MessageHtml {
 
     private MessageHtml() {}
 
-    /// Spells out the ids of products and rollouts. Not for a text that contains a command.
+    /// Spells out the ids of products and rollouts.
     static String withoutIds(String text, @TemplateAttribute("locale") Object locale) {
         return ID.matcher(text).replaceAll(id -> {
             String month = id.group(1) == null ? "" : Formats.inWords(YearMonth.parse(id.group(1)), locale) + ", ";
@@ -42,15 +41,23 @@ final class MessageHtml {
     }
 
     static RawString inPlainWords(Message message, @TemplateAttribute("locale") Object locale) {
-        String html = inWords(message, locale).getValue();
-        return new RawString(html.contains("hotfleet ") ? html : withoutIds(html, locale));
+        return new RawString(withoutIds(sentence(message, locale), locale) + commands(message));
     }
 
     static RawString inWords(Message message, @TemplateAttribute("locale") Object locale) {
-        Language language = locale.equals(Locale.GERMAN) ? Language.DE : Language.EN;
-        return new RawString(language.passages(PageText.withoutOptions(message)).stream()
+        return new RawString(sentence(message, locale) + commands(message));
+    }
+
+    private static String sentence(Message message, Object locale) {
+        return ConsoleWording.render(locale, language -> language.passages(message)).stream()
                 .map(passage -> html(passage, (Locale) locale))
-                .collect(Collectors.joining()));
+                .collect(Collectors.joining());
+    }
+
+    private static String commands(Message message) {
+        return PageText.commands(message)
+                .map(command -> " <code class=\"typed\">" + ESCAPER.map(command, null) + "</code>")
+                .collect(Collectors.joining());
     }
 
     /// For an attribute, which has no markup.

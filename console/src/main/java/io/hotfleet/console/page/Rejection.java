@@ -4,7 +4,6 @@ import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.rest.client.ServiceUnavailable;
 import io.quarkus.qute.TemplateData;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -23,14 +22,21 @@ public record Rejection(String problem, String field, String message) {
     /// The last name in a JSON pointer at the start of a message, such as `/rings/0/name: is missing`.
     private static final Pattern FIELD = Pattern.compile("[\\w/]*/([A-Za-z]\\w*)(?:/\\d+)?: ");
 
-    /// The console has its own words and forms for these, while their messages may advise the command's options.
-    private static final Set<String> OF_FILES = Set.of("fleet-invalid", "fleet-differs", "window-missing");
+    private static final Pattern LIST_ITEM = Pattern.compile("[\\w/]*/\\d");
 
-    private static final Pattern OPTION = Pattern.compile("(^| )--[a-z]");
+    /// What an English page shows of the message: not the field, which it names itself, and no advice for the command.
+    public String reason() {
+        return Jargon.removedFrom(withoutField());
+    }
 
-    /// Whether the message is written for users of the command, so that a page folds it.
-    public boolean advisesOption() {
-        return OF_FILES.contains(problem) && OPTION.matcher(message).find();
+    /// Whether the [#reason] omits a part of the message, so that the page adds all of it, folded.
+    public boolean isShortened() {
+        boolean namesListItem = !field.isEmpty() && LIST_ITEM.matcher(message).lookingAt();
+        return namesListItem || !reason().equals(withoutField());
+    }
+
+    private String withoutField() {
+        return field.isEmpty() ? message : FIELD.matcher(message).replaceFirst("");
     }
 
     public static Rejection of(ServiceUnavailable away) {

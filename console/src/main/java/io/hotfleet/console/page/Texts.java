@@ -24,6 +24,7 @@ final class Texts {
     static Properties read(Locale locale) {
         Properties texts = SharedTexts.with(Texts.class, "texts-chores", locale);
         texts.putAll(SharedTexts.with(Texts.class, "texts-setup", locale));
+        texts.putAll(SharedTexts.with(Texts.class, "texts-warnings", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts-services", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts-first-server", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts-month", locale));

@@ -6,8 +6,6 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.fleet.UpdatePlan;
-import io.hotfleet.domain.message.Message;
-import io.hotfleet.domain.message.PageText;
 import io.hotfleet.node.view.MemoryForm;
 import io.hotfleet.report.check.CheckReport;
 import io.hotfleet.report.check.CheckSections;
@@ -24,13 +22,10 @@ import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateExtension;
 import io.quarkus.qute.TemplateExtension.TemplateAttribute;
 import io.quarkus.runtime.annotations.RegisterResources;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Sentences of checks and rehearsals in the page's language. The reports own them, so that the console and the
@@ -39,8 +34,6 @@ import org.jspecify.annotations.NullMarked;
 @TemplateExtension
 @RegisterResources(globs = {"report/*", "report/de/*"})
 final class Translations {
-    private static final int NAMES_MAX = 5;
-
     private Translations() {}
 
     static String translated(String english, @TemplateAttribute("locale") Object locale) {
@@ -73,7 +66,9 @@ final class Translations {
 
     /// Without the warnings that precede it in a report, because the page shows those itself.
     static List<String> inWords(UpdatePlan plan, @TemplateAttribute("locale") Object locale) {
-        return PlanReport.verdict(plan.with(List.of(), List.of(), List.of(), List.of()), language(locale));
+        return ConsoleWording.render(
+                locale,
+                language -> PlanReport.verdict(plan.with(List.of(), List.of(), List.of(), List.of()), language));
     }
 
     static String percent(ProtectionTotals totals, @TemplateAttribute("locale") Object locale) {
@@ -93,7 +88,7 @@ final class Translations {
     }
 
     static String inWordsOf(LateMachines group, UpdatePlan plan, @TemplateAttribute("locale") Object locale) {
-        return LateWords.sentence(group, language(locale), PlanReport.zone(plan));
+        return ConsoleWording.render(locale, language -> LateWords.sentence(group, language, PlanReport.zone(plan)));
     }
 
     static String namesInWords(LateMachines group, @TemplateAttribute("locale") Object locale) {
@@ -113,68 +108,27 @@ final class Translations {
     }
 
     static Sentence asSentence(Diagnostic diagnostic, @TemplateAttribute("locale") Object locale) {
-        if (Texts.known("withoutOptions", diagnostic.code())) {
-            String place = diagnostic.location() == null ? "" : diagnostic.location() + ": ";
-            return Sentence.of(
-                    place + Texts.word("withoutOptions", diagnostic.code(), asValues(diagnostic, locale), locale));
-        }
-        return language(locale).sentence(withoutOptions(diagnostic));
-    }
-
-    private static Diagnostic withoutOptions(Diagnostic diagnostic) {
-        Map<String, String> arguments = new HashMap<>(diagnostic.arguments());
-        Map<String, Message> messages = new HashMap<>(diagnostic.messages());
-        diagnostic.messages().forEach((name, message) -> {
-            Message reworded = PageText.withoutOptions(message);
-            if (!reworded.equals(message)) {
-                messages.put(name, reworded);
-                arguments.put(name, reworded.toString());
-            }
-        });
-        return new Diagnostic(
-                diagnostic.code(),
-                diagnostic.severity(),
-                diagnostic.location(),
-                diagnostic.machines(),
-                arguments,
-                messages);
-    }
-
-    private static String argument(Diagnostic diagnostic, String name, Object locale) {
-        Message message = diagnostic.messages().get(name);
-        return message == null
-                ? diagnostic.arguments().getOrDefault(name, "?")
-                : language(locale).render(() -> Language.text(PageText.withoutOptions(message)));
+        return ConsoleWording.render(locale, language -> language.sentence(diagnostic));
     }
 
     static List<String> inWords(CheckReport check, @TemplateAttribute("locale") Object locale) {
-        return language(locale).render(() -> CheckSections.headline(check));
+        return ConsoleWording.render(locale, _ -> CheckSections.headline(check));
     }
 
     static int cumulativeOnly(List<Report.WorkItem> work) {
         return WorkListSection.cumulativeOnly(work);
     }
 
-    /// The values of a text `inConsole.CODE`: the diagnostic's arguments in their order, and then its machines.
-    static List<String> asValues(Diagnostic diagnostic, @TemplateAttribute("locale") Object locale) {
-        return Stream.concat(
-                        diagnostic.code().argumentNames().stream().map(name -> argument(diagnostic, name, locale)),
-                        Stream.of(language(locale).render(() -> Words.names(diagnostic.machines(), NAMES_MAX))))
-                .toList();
-    }
-
     static String recommendation(Report report, @TemplateAttribute("locale") Object locale) {
-        return FirstPage.recommendation(report, language(locale));
+        return ConsoleWording.render(locale, language -> FirstPage.recommendation(report, language));
     }
 
     static List<FirstPage.Tile> tiles(Report report, @TemplateAttribute("locale") Object locale) {
-        return FirstPage.tiles(report, language(locale));
+        return ConsoleWording.render(locale, language -> FirstPage.tiles(report, language));
     }
 
     static List<String> inWords(Report report, @TemplateAttribute("locale") Object locale) {
-        return Headline.of(report, language(locale)).stream()
-                .map(sentence -> sentence.replace(" (--next)", ""))
-                .toList();
+        return ConsoleWording.render(locale, language -> Headline.of(report, language));
     }
 
     private static Language language(Object locale) {

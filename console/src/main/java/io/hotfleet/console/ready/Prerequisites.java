@@ -8,13 +8,16 @@ import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
+import io.vertx.core.buffer.Buffer;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
+import org.jboss.resteasy.reactive.client.api.ClientMultipartForm;
 
 /// What patch-service has of the things that a working fleet needs.
 @Path("fleets/{fleet}")
@@ -43,4 +46,10 @@ interface Prerequisites {
     @Path("fleet.yaml")
     @Produces("application/yaml")
     byte[] export(@PathParam("fleet") String fleet, @QueryParam("reportedGuests") boolean reportedGuests);
+
+    /// A request whose only file is an [#export].
+    static ClientMultipartForm asFiles(byte[] export) {
+        return ClientMultipartForm.create()
+                .binaryFileUpload("files", "fleet.yaml", Buffer.buffer(export), MediaType.APPLICATION_OCTET_STREAM);
+    }
 }

@@ -8,6 +8,7 @@ import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.rehearsal.AppliedFiles;
 import io.hotfleet.console.rehearsal.PracticeFleets;
+import io.hotfleet.console.rehearsal.PracticeForm;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.PatchNight;
@@ -18,6 +19,7 @@ import io.hotfleet.domain.time.PatchTuesday;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.buffer.Buffer;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -27,7 +29,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.YearMonth;
 import java.util.List;
-import java.util.function.Supplier;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.client.api.ClientMultipartForm;
@@ -98,13 +99,40 @@ class ReadinessResource {
             YearMonth following)
             implements TemplateInstance {}
 
+    record NextStep(String fleet, Missing missing) implements TemplateInstance {}
+
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet) {
         FleetView view = rollouts.fleet(fleet);
+        YearMonth month = PatchTuesday.nextMonth(view.at());
+        UpdatePlan plan = prerequisites.plan(fleet, month.toString()).received();
+        long planned = plan.timed().stream()
+                .filter(entry -> plan.month().equals(entry.month()))
+                .map(UpdatePlan.Entry::name)
+                .distinct()
+                .count();
+        return new Readiness(
+                fleet,
+                missing(view),
+                plan,
+                PatchNight.of(plan),
+                plan.totals().machines() - planned,
+                month.plusMonths(1));
+    }
+
+    /// The first item of the list, as a part of other pages.
+    @GET
+    @Path("next")
+    public TemplateInstance next(@PathParam("fleet") String fleet) {
+        return new NextStep(fleet, missing(rollouts.fleet(fleet)));
+    }
+
+    private Missing missing(FleetView view) {
+        String fleet = view.fleet();
         FleetOverview counts = inventory.counts(fleet);
         Policy policy = prerequisites.policy(fleet);
         boolean patchesRealServers = !view.simulated() && policy.installer() != Policy.Installer.EXTERNAL;
-        Missing missing = new Missing(
+        return new Missing(
                 TableFindings.of(policy.tables()).forLiveFleet().questions(),
                 HotpatchQuestion.of(inventory, fleet).servers().size(),
                 patchesRealServers && Boolean.FALSE.equals(counts.anyPatched()),
@@ -118,15 +146,6 @@ class ReadinessResource {
                 prerequisites.messageTargets(fleet).items().isEmpty(),
                 !view.simulated() && Boolean.FALSE.equals(counts.importsScheduled()),
                 view.paused() != null);
-        YearMonth month = PatchTuesday.nextMonth(view.at());
-        UpdatePlan plan = prerequisites.plan(fleet, month.toString()).received();
-        long planned = plan.timed().stream()
-                .filter(entry -> plan.month().equals(entry.month()))
-                .map(UpdatePlan.Entry::name)
-                .distinct()
-                .count();
-        return new Readiness(
-                fleet, missing, plan, PatchNight.of(plan), plan.totals().machines() - planned, month.plusMonths(1));
     }
 
     @POST
@@ -149,10 +168,8 @@ class ReadinessResource {
 
     @POST
     @Path("try")
-    public Response trial(@PathParam("fleet") String fleet, @RestForm boolean faulty) {
+    public Response trial(@PathParam("fleet") String fleet, @BeanParam PracticeForm choices) {
         byte[] file = prerequisites.export(fleet, true);
-        Supplier<ClientMultipartForm> files = () -> ClientMultipartForm.create()
-                .binaryFileUpload("files", "fleet.yaml", Buffer.buffer(file), MediaType.APPLICATION_OCTET_STREAM);
-        return Address.seeOther("/fleets/{fleet}", practice.create(fleet, faulty, files));
+        return Address.seeOther("/fleets/{fleet}", practice.create(fleet, choices, () -> Prerequisites.asFiles(file)));
     }
 }

@@ -5,8 +5,6 @@ import io.hotfleet.console.rehearsal.RehearsalResource.Compared;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.UpdatePlan;
-import io.hotfleet.report.rehearsal.Report;
-import io.hotfleet.report.rehearsal.Saving;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressReport.Subject;
 import io.hotfleet.rest.client.CallRefused;
@@ -34,23 +32,18 @@ import org.jspecify.annotations.NullMarked;
 @Consumes(MediaType.MULTIPART_FORM_DATA)
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
-class AnswerResource {
-    private static final int NIGHTS_ON_CARD = 6;
+public class AnswerResource {
     private static final int SERVERS_ON_PAGE = 200;
 
     private final Rehearsals simulator;
-    private final ResultReader reader;
+    private final YearForecasts forecasts;
 
-    AnswerResource(@RestClient Rehearsals simulator, ResultReader reader) {
+    AnswerResource(@RestClient Rehearsals simulator, YearForecasts forecasts) {
         this.simulator = simulator;
-        this.reader = reader;
+        this.forecasts = forecasts;
     }
 
-    /// @param upTo whether the saving rests on prerequisites that are unknown, or not met yet
-    /// @param without the restarts without hotpatching
-    record Savings(
-            Report report, Saving saving, boolean upTo, long without, List<Compared> strategies, RestartPlot plot)
-            implements TemplateInstance {}
+    record Savings(YearSaving year, List<Compared> strategies, RestartPlot plot) implements TemplateInstance {}
 
     /// @param stopping those that one failure stops, the most endangered first
     /// @param pairs those that it stops only during a restart, which the stress test counts separately
@@ -68,8 +61,7 @@ class AnswerResource {
 
     record Stopping(String name, Subject result) {}
 
-    record Nights(UpdatePlan plan, List<PatchNight> nights, List<PatchNight> first, List<UpdatePlan.Entry> rows)
-            implements TemplateInstance {}
+    record Nights(UpdatePlan plan, List<PatchNight> nights, List<UpdatePlan.Entry> rows) implements TemplateInstance {}
 
     record Unanswered(Rejection error) implements TemplateInstance {}
 
@@ -77,16 +69,12 @@ class AnswerResource {
     @Path("savings")
     public TemplateInstance savings(@BeanParam RehearsalForm form) {
         return orReason(() -> {
-            Report report = reader.read(simulator.comingYear(form.savings()), Report.class, new MachineSelection())
-                    .report();
-            Saving saving = Saving.headline(report);
-            boolean upTo = saving.assumesWorkList() || report.eligibility().assumed() != null;
-            List<Compared> strategies = Compared.all(report).stream()
-                    .filter(one ->
-                            one.name().equals(saving.strategy()) || one.name().equals("CUMULATIVE"))
+            YearSaving year = forecasts.of(form.savings());
+            List<Compared> strategies = Compared.all(year.report()).stream()
+                    .filter(one -> one.name().equals(year.headline().strategy())
+                            || one.name().equals("CUMULATIVE"))
                     .toList();
-            return new Savings(
-                    report, saving, upTo, Saving.restartsWithout(report), strategies, RestartPlot.of(strategies));
+            return new Savings(year, strategies, RestartPlot.of(strategies));
         });
     }
 
@@ -133,8 +121,7 @@ class AnswerResource {
                     .sorted(Comparator.comparing(entry -> entry.held() == null))
                     .limit(SERVERS_ON_PAGE)
                     .toList();
-            return new Nights(
-                    plan, nights, nights.stream().limit(NIGHTS_ON_CARD).toList(), rows);
+            return new Nights(plan, nights, rows);
         });
     }
 
@@ -154,7 +141,7 @@ class AnswerResource {
     }
 
     /// The reason takes the place of one answer, and leaves the others and the set-up usable.
-    private static TemplateInstance orReason(Supplier<TemplateInstance> answer) {
+    public static TemplateInstance orReason(Supplier<TemplateInstance> answer) {
         try {
             return answer.get();
         } catch (CallRefused e) {

@@ -1,6 +1,7 @@
 package io.hotfleet.console.rehearsal;
 
 import io.hotfleet.console.page.Address;
+import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
@@ -96,10 +97,6 @@ public final class SetupForm {
     /// Whether the question about those servers was shown, because an empty field arrives as a missing one.
     @RestForm
     public boolean askedHotpatching;
-
-    /// Whether an update crashes the servers of a simulated copy.
-    @RestForm
-    public boolean faulty;
 
     @RestForm
     public boolean anyTime;
@@ -223,6 +220,11 @@ public final class SetupForm {
 
     public String chosenPace() {
         return Objects.toString(pace, Pace.CAREFUL.word());
+    }
+
+    /// Paces with equal figures are shown as one, unless the user has already chosen the prompt one.
+    public boolean showsOnePace(List<PaceOption> paces) {
+        return chosenPace().equals(Pace.CAREFUL.word()) && PaceOption.haveEqualFigures(paces);
     }
 
     /// The patch groups in the user's order, unless a new upload has other groups.

@@ -238,12 +238,12 @@ class SetupResource {
     @POST
     @Path("try")
     @Consumes(MediaType.MULTIPART_FORM_DATA)
-    public TemplateInstance trial(@BeanParam SetupForm form) {
+    public TemplateInstance trial(@BeanParam SetupForm form, @BeanParam PracticeForm choices) {
         String fleet = Address.required("/fleet", form.fleet);
         SetupProposal found = patch.propose(form.survey());
         // Without an answer about hotpatching, the simulated servers would only be held.
         SetupProposal proposal = found.namedFleet() == null ? patch.propose(form.answers(fleet, found, "yes")) : found;
-        return new Trial(practice.create(fleet, form.faulty, () -> form.proposed(proposal)));
+        return new Trial(practice.create(fleet, choices, () -> form.proposed(proposal)));
     }
 
     private static Response page(TemplateInstance step) {

@@ -1,5 +1,6 @@
 package io.hotfleet.console.scenario;
 
+import io.hotfleet.console.page.ConsoleWording;
 import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.scenario.ScenarioSections;
@@ -25,16 +26,16 @@ final class ScenarioParts {
     }
 
     static List<String> inWords(ScenarioVerdict verdict, @TemplateAttribute("locale") Object locale) {
-        return language(locale).render(new ScenarioSections(verdict)::verdict);
+        return ConsoleWording.render(locale, _ -> new ScenarioSections(verdict).verdict());
     }
 
     static RawString asSections(ScenarioVerdict verdict, @TemplateAttribute("locale") Object locale) {
-        return language(locale).render(() -> HtmlReport.fragment(new ScenarioSections(verdict).sections()));
+        return ConsoleWording.render(locale, _ -> HtmlReport.fragment(new ScenarioSections(verdict).sections()));
     }
 
     static RawString asTimeline(
             ScenarioVerdict verdict, List<ClusterTimeline> clusters, @TemplateAttribute("locale") Object locale) {
-        return language(locale).render(() -> HtmlReport.fragment(TimelineSections.of(verdict, clusters)));
+        return ConsoleWording.render(locale, _ -> HtmlReport.fragment(TimelineSections.of(verdict, clusters)));
     }
 
     static String asTitle(StressReport report, @TemplateAttribute("locale") Object locale) {
@@ -42,11 +43,11 @@ final class ScenarioParts {
     }
 
     static List<String> inWords(StressReport report, @TemplateAttribute("locale") Object locale) {
-        return language(locale).render(new StressSections(report)::verdict);
+        return ConsoleWording.render(locale, _ -> new StressSections(report).verdict());
     }
 
     static RawString asSections(StressReport report, @TemplateAttribute("locale") Object locale) {
-        return language(locale).render(() -> HtmlReport.fragment(new StressSections(report).withPictures()));
+        return ConsoleWording.render(locale, _ -> HtmlReport.fragment(new StressSections(report).withPictures()));
     }
 
     static long percentDone(ScenarioVerdict verdict) {

@@ -41,8 +41,8 @@ class TextsTest {
         });
 
         assertThat(found(USED)).isEqualTo(single);
-        // Translations chooses these.
-        groups.remove("withoutOptions");
+        // ConsoleWording chooses these.
+        groups.remove("inConsole");
         assertThat(found(CHOSEN)).isEqualTo(groups);
     }
 
@@ -73,6 +73,8 @@ class TextsTest {
                 "texts-first-server_de.properties",
                 "texts-month.properties",
                 "texts-month_de.properties",
+                "texts-warnings.properties",
+                "texts-warnings_de.properties",
                 "texts-setup.properties",
                 "texts-setup_de.properties",
                 "texts-services.properties",

@@ -31,8 +31,8 @@ class WarningTagsTest {
         public String warning(@HeaderParam("value") DiagnosticCode code) {
             Object[] arguments =
                     code.argumentNames().stream().map(name -> "[" + name + "]").toArray();
-            return engine.parse("{#fleetWarning warning /}")
-                    .data("warning", Diagnostic.of(code, arguments).about(List.of("<b>", "web-2")))
+            return engine.parse("{#warningKind warnings /}")
+                    .data("warnings", List.of(Diagnostic.of(code, arguments).about(List.of("<b>", "web-2"))))
                     .render();
         }
 
@@ -69,13 +69,6 @@ class WarningTagsTest {
                 .containsIgnoringCase("under Services")
                 .doesNotContain("<code>", "`");
         assertThat(render("warning", "de", code)).contains("unter Dienste").doesNotContain("<code>", "`");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"en", "de"})
-    void aWarningWithoutAFormKeepsItsCommand(String language) {
-        assertThat(render("warning", language, "LATEST_UPDATE_NOT_IMPORTED"))
-                .contains("<code>hotfleet import --online</code>");
     }
 
     @ParameterizedTest

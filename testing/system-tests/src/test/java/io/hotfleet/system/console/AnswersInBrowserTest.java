@@ -42,7 +42,8 @@ class AnswersInBrowserTest {
     private static final int HEIGHT = 768;
     private static final int WORDS_MAX = 120;
 
-    /// All words on the first screen, apart from the navigation, tables, tiles and pictures.
+    /// All words on the first screen, apart from the navigation, tables, tiles and pictures. The set-up's open
+    /// questions and its warnings of missed updates are never folded, and do not count either.
     private static final String WORDS = """
             () => {
               const texts = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT);
@@ -50,7 +51,7 @@ class AnswersInBrowserTest {
               while (texts.nextNode()) {
                 const { parentElement: parent, data } = texts.currentNode;
                 const shown = parent.checkVisibility() && parent.getBoundingClientRect().top < innerHeight;
-                if (shown && parent.offsetWidth > 1 && !parent.closest('nav, table, .tiles')) {
+                if (shown && parent.offsetWidth > 1 && !parent.closest('nav, table, .tiles, #proposed-groups, #confirm :is(.paused, .missing)')) {
                   words += data.split(/\\s+/).filter(word => /\\p{L}{2}/u.test(word)).length;
                 }
               }
@@ -117,23 +118,38 @@ class AnswersInBrowserTest {
     }
 
     @Test
-    void fleetWithoutAgentsIsUnknownAndItsSimulatedCopyDoesNotCount() {
+    void fleetWithoutAgentsKeepsItsAnswersAndItsSimulatedCopyDoesNotCount(Visitor visitor) {
         SetupSteps.upload(page, "real", WORKBOOK);
 
         preview();
+        List<String> answers = SetupSteps.answers(page);
+        checkFirstScreen("#answers", "#pace", "#create");
         step(page, "apply");
         page.waitForURL("**/fleets/real/setup");
         checkFirstScreen("#missing li", ".nights");
         press(page, "Try on simulated servers");
         page.waitForURL("**/fleets/real-trial");
+        assertThat(clock("/fleets/real-trial").toString()).startsWith("2026-10");
         assertThat(api.get("fleets/real-trial/paces").at("/0/days/0/hotpatches").asBoolean())
                 .as("the entitlements have arrived")
                 .isTrue();
 
         page.navigate("/");
 
-        checkFirstScreen("#next-night a", "#needs li");
-        assertThat(page.innerText("#protected")).contains("39 unknown").doesNotContain("%", "waiting");
+        checkFirstScreen(
+                ".first-step [href$=first-server]",
+                "[data-answer=savings] progress",
+                "[data-answer=failures] .result",
+                ".nights");
+        assertThat(page.locator(".result").allInnerTexts().stream().map(String::strip))
+                .startsWith(answers.get(0).strip())
+                .endsWith(answers.get(2).strip());
+        assertThat(page.locator("#figures").count()).isZero();
+        assertThat(visitor.barriersInBothLanguages(page, "fleet-answers")).isEmpty();
+        page.navigate("/fleets/real");
+        page.locator("[data-answer=savings] progress").waitFor();
+        assertThat(page.innerText("[data-answer=failures] .lines")).contains("NF-SQLCL01");
+        assertThat(page.locator("#protected").count()).isZero();
         page.navigate("/fleets/real/report");
         assertThat(page.innerText("main")).doesNotContain("%");
         page.setViewportSize(390, HEIGHT);
@@ -158,6 +174,9 @@ class AnswersInBrowserTest {
         assertThat(page.innerText(".nights")).as("no merged ring").doesNotContain("+");
         assertThat(page.innerText("#confirm")).containsPattern("Left out: .*(NF-SCADA01|old-1)");
         assertThat(visitor.barriers(page, fleet + "-setup")).isEmpty();
+        assertThat(page.inputValue("[name=firstMonth]")).as("a baseline").isEqualTo("2026-10");
+        assertThat(page.inputValue("[name=faultyMonth]")).isEqualTo("2026-11");
+        page.selectOption("[name=firstMonth]", "2026-11");
         page.check("[name=faulty]");
         step(page, "try");
         assertThat(page.innerText("#refusal")).isEmpty();

@@ -46,6 +46,28 @@ class SetupAndChoresTest {
 
     private final Api api = new Api(SharedStack.url("patch-service"), SharedStack.token(SharedStack.CLI), null);
 
+    @Test
+    void aFasterPaceIsOfferedAndCanBeChosen(Visitor visitor, @TempDir Path folder) throws IOException {
+        Page page = visitor.signedIn("operator", new NewContextOptions().setTimezoneId("Europe/Berlin"));
+        upload(page, "paced", Files.writeString(folder.resolve("late.csv"), """
+                Server,OS,Patch group,Maintenance window
+                alpha,Windows Server 2025 Standard,Test,Wed 20:00-02:00
+                bravo,Windows Server 2025 Standard,Prod,4th Sat 20:00-04:00
+                charlie,Windows Server 2025 Standard,Prod,4th Sat 20:00-04:00
+                """));
+        page.check("[name=hotpatching][value=yes]");
+        step(page, "preview");
+
+        page.check("[name=pace][value=prompt]");
+        SetupSteps.awaitStep(page);
+        step(page, "apply");
+        page.waitForURL("**/fleets/paced/setup");
+
+        assertThat(api.get("fleets/paced/policy").has("hotpatchSchedule")).isTrue();
+        page.close();
+        AppliedFleet.delete("paced");
+    }
+
     @ParameterizedTest
     @CsvSource({"en-GB, America/Los_Angeles", "de-DE, Europe/Berlin"})
     void workbookBecomesAPausedFleetWithRingsAZoneAndSeparateControllers(String locale, String zone, Visitor visitor) {
@@ -64,14 +86,12 @@ class SetupAndChoresTest {
         assertThat(visitor.barriers(page, fleet + "-preview")).isEmpty();
         if (locale.equals("de-DE")) {
             assertThat(Visitor.englishOn(page)).isEmpty();
-            page.check("[name=pace][value=prompt]");
-            SetupSteps.awaitStep(page);
         }
         step(page, "apply");
         page.waitForURL("**/fleets/*/setup");
 
         JsonNode policy = api.get("fleets/" + fleet + "/policy");
-        assertThat(policy.has("hotpatchSchedule")).isEqualTo(locale.equals("de-DE"));
+        assertThat(policy.has("hotpatchSchedule")).isFalse();
         // In some zones, the last group would lose a window by waiting for the one before it, and shares its ring.
         assertThat(String.join("+", policy.path("rings").findValuesAsText("name")))
                 .isEqualTo("Test+Pilot+Prod+Critical");

@@ -203,7 +203,9 @@ class UploadInBrowserTest {
 
         assertThat(SetupSteps.answers(page)).contains("1 of 2 services");
         assertThat(page.innerText("#answers")).contains("SQLCL01 stops if esx01 fails", "move SQL03 to esx03");
-        assertThat(page.innerText("#pace")).contains("No faster");
+        assertThat(page.innerText("#pace"))
+                .contains("Careful", "the same figures")
+                .doesNotContain("Prompt");
         assertThat(visitor.barriers(page, "answers")).isEmpty();
     }
 
