@@ -183,7 +183,7 @@ final class MachineReader {
                 .ifPresent(member -> numbers.put(row.machine(), member.number())));
         Map<Integer, Exposure> exposures = Exposures.of(context).byMachine(numbers.values());
         Map<Integer, ServerStatus> states =
-                ServerStatuses.ofUnits(context, numbers.values().stream().mapToInt(context.topology()::unitNumberOf));
+                ServerStatuses.ofUnits(in, numbers.values().stream().mapToInt(context.topology()::unitNumberOf));
         return rows.stream()
                 .map(row -> {
                     int number = numbers.getOrDefault(row.machine(), 0);
@@ -194,7 +194,7 @@ final class MachineReader {
 
     /// Has the engine judge every machine.
     Set<String> namesIn(ServerState state) {
-        return ServerStatuses.ofAll(in.context()).entrySet().stream()
+        return ServerStatuses.ofAll(in).entrySet().stream()
                 .filter(one -> one.getValue().is(state))
                 .map(one -> topology.machine(one.getKey()).name())
                 .collect(Collectors.toSet());

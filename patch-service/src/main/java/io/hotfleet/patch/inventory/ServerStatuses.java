@@ -1,8 +1,7 @@
 package io.hotfleet.patch.inventory;
 
-import io.hotfleet.assessment.monthly.ProtectionAssessor;
 import io.hotfleet.domain.fleet.ServerStatus;
-import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.progress.ServerStates;
@@ -21,26 +20,21 @@ import java.util.stream.IntStream;
 public final class ServerStatuses {
     private ServerStatuses() {}
 
-    public static ServerStates judge(UnitReader reader, List<Rollout> rollouts) {
-        return new ServerStates(
-                reader,
-                rollouts,
-                new ProtectionAssessor(
-                        Minutes.instant(reader.minute()),
-                        reader.plan().catalogue(),
-                        reader.in().policy()));
+    public static ServerStates judge(LiveTransaction in, UnitReader reader, List<Rollout> rollouts) {
+        return new ServerStates(reader, rollouts, new ReportedProtection(in, reader.plan()));
     }
 
     /// Reads the whole fleet.
-    public static Map<Integer, ServerStatus> ofAll(LiveContext context) {
-        return ofUnits(context, IntStream.rangeClosed(1, context.topology().lastUnit()));
+    public static Map<Integer, ServerStatus> ofAll(LiveTransaction in) {
+        return ofUnits(in, IntStream.rangeClosed(1, in.known().topology().lastUnit()));
     }
 
     /// By the number of each machine of these units.
-    static Map<Integer, ServerStatus> ofUnits(LiveContext context, IntStream units) {
+    static Map<Integer, ServerStatus> ofUnits(LiveTransaction in, IntStream units) {
+        LiveContext context = in.context();
         List<Rollout> rollouts = context.state().rollouts().all().get();
         UnitReader reader = new UnitReader(context, context.gates(rollouts));
-        ServerStates judge = judge(reader, rollouts);
+        ServerStates judge = judge(in, reader, rollouts);
         Map<Integer, ServerStatus> found = new HashMap<>();
         units.distinct()
                 .boxed()

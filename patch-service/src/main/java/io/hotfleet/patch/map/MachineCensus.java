@@ -114,7 +114,7 @@ final class MachineCensus {
     boolean read(LiveTransaction in, LiveContext context, List<Rollout> rollouts, int unitsMax) {
         UnitReader reader = new UnitReader(context, context.gates(rollouts));
         MachineStates judge = new MachineStates(reader, rollouts);
-        ServerStates servers = ServerStatuses.judge(reader, rollouts);
+        ServerStates servers = ServerStatuses.judge(in, reader, rollouts);
         notice(in, context, judge, servers);
         notImported = judge.notImported();
 

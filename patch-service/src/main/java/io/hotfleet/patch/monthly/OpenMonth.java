@@ -90,7 +90,7 @@ record OpenMonth(
                         .byMachine(
                                 known.topology().machines().map(Member::number).toList())
                 : new MonthExposures(in.sql(), in.fleet()).of(period.month());
-        Map<Integer, ServerStatus> states = in.minute() < end ? ServerStatuses.ofAll(in.context()) : Map.of();
+        Map<Integer, ServerStatus> states = in.minute() < end ? ServerStatuses.ofAll(in) : Map.of();
         new MachineLogs(in, known, from, end)
                 .forEach(
                         (log, machine) -> machines.add(assessor.add(log, exposures.get(machine), states.get(machine))));

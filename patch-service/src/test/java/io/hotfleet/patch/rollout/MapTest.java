@@ -134,6 +134,31 @@ class MapTest extends OwnCatalogueTest {
     }
 
     @Test
+    void aPatchForOneComponentLeavesAServerProtectedAsInTheReport() {
+        releases.componentPatch("2025-02-14", "KB9000203");
+        inFebruary("").machines(null, List.of("a")).entitled(List.of("a"));
+        settle(MINUTES);
+        fleet.commands().forEach(fleet::done);
+        settle(Duration.ofDays(3));
+        assertThat(fleet.open()).containsExactly("a KB9000203");
+        fleet.commands().forEach(fleet::done);
+
+        assertThat(states()).containsExactly("PROTECTED");
+        assertThat(Api.get(fleet.path("/monthly-reports/2025-02"))
+                        .at("/machines/0/state")
+                        .asText())
+                .isEqualTo("PATCHED");
+    }
+
+    @Test
+    void aServerWithAnUpdateThatTheCatalogueLacksIsUnknown() {
+        inFebruary("").having(ImportedReleases.PRODUCT, "KB9999999").machines(null, List.of("a"));
+        tiles();
+
+        assertThat(states()).containsExactly("UNKNOWN NO_AGENT");
+    }
+
+    @Test
     void theLeadersCountsFollowAHoldAndThePause() {
         inFebruary("").machines(null, ALL).entitled(ALL);
         ALL.forEach(machine -> fleet.report(machine, Map.of("outcome", "ONLINE")));

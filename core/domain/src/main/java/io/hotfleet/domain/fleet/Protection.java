@@ -1,7 +1,6 @@
 package io.hotfleet.domain.fleet;
 
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /// Whether a server has the month's Windows security update, and if not, why. Each server has exactly one state.
 @NullMarked
@@ -13,13 +12,5 @@ public enum Protection {
     FAILED,
     /// It lacks the update, and so does the catalogue.
     NO_UPDATE,
-    UNKNOWN;
-
-    /// The monthly report's rule, at one moment.
-    @FunctionalInterface
-    public interface Rule {
-        /// @param kb the update that is in effect; null if it is unknown
-        /// @param failed whether the server's latest installation failed
-        Protection of(String product, @Nullable String kb, boolean failed);
-    }
+    UNKNOWN
 }

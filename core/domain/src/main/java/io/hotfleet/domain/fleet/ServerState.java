@@ -5,7 +5,7 @@ import io.hotfleet.domain.message.StatusText;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// The one state that people are shown for a server. It subdivides [Protection], so the protected and the unknown
+/// The one state that people are shown for a server. It subdivides [Protection]. The protected and the unknown
 /// servers are those of the monthly report.
 @NullMarked
 public enum ServerState {

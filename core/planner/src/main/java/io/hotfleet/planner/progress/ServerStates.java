@@ -35,12 +35,19 @@ import org.jspecify.annotations.Nullable;
 public final class ServerStates {
     private final UnitReader reader;
     private final List<Rollout> recent;
-    private final Protection.Rule protection;
+    private final ProtectionRule protection;
     private final MachineStates activities;
     private final Exposures exposures;
     private final FirstCauses causes;
 
-    public ServerStates(UnitReader reader, List<Rollout> rollouts, Protection.Rule protection) {
+    /// The monthly report's rule, which is in another module.
+    @FunctionalInterface
+    public interface ProtectionRule {
+        /// @param kb the update that is in effect; null if it is unknown
+        Protection of(Member member, @Nullable String kb);
+    }
+
+    public ServerStates(UnitReader reader, List<Rollout> rollouts, ProtectionRule protection) {
         this.reader = reader;
         this.recent = rollouts.stream()
                 .filter(rollout -> MachineConcern.isRecent(rollout, reader.minute()))
@@ -77,7 +84,7 @@ public final class ServerStates {
         StatusCause activity = activity(unit, member, seen);
 
         ServerStatus status =
-                switch (protection.of(member.product(), inEffect, false)) {
+                switch (protection.of(member, inEffect)) {
                     case PROTECTED -> withUpdate(unit, member, exposure, activity);
                     case UNKNOWN -> ServerStatus.of(ServerState.UNKNOWN, activity, whyUnknown(exposure));
                     case NO_UPDATE ->

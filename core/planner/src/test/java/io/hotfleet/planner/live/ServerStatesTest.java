@@ -153,7 +153,7 @@ class ServerStatesTest extends FleetStory {
     }
 
     /// The monthly report's rule is in another module. patch-service's `MapTest` has both together.
-    private static Protection inFebruary(String product, String kb, boolean failed) {
+    private static Protection inFebruary(Member member, String kb) {
         return Set.of(HOTPATCH, CUMULATIVE, OLDER_UPDATE).contains(kb) ? Protection.PROTECTED : Protection.WAITING;
     }
 }

@@ -96,7 +96,7 @@ class StatesModelTest {
     private static Map<String, ServerStatus> planned(LiveContext in) {
         List<Rollout> rollouts = in.state().rollouts().all().get();
         UnitReader reader = new UnitReader(in, in.gates(rollouts));
-        ServerStates judge = new ServerStates(reader, rollouts, (product, kb, failed) -> Protection.WAITING);
+        ServerStates judge = new ServerStates(reader, rollouts, (member, kb) -> Protection.WAITING);
         Map<String, ServerStatus> states = new TreeMap<>();
         reader.forEach(unit -> {
             Set<Integer> unseen = Problems.neverSeen(in, List.of(unit));
