@@ -309,6 +309,10 @@ public final class Explainer {
                 && tellings.stream().noneMatch(one -> one.fact().equals("osBuild"))) {
             all.add(new Telling("osBuild", holding.osBuild(), CheckText.FROM_BUILD.of()));
         }
+        if (holding.domain() != null
+                && tellings.stream().noneMatch(one -> one.fact().equals("domain"))) {
+            all.add(new Telling("domain", holding.domain(), CheckText.FROM_DOMAIN_SOURCES.of()));
+        }
         return all;
     }
 

@@ -42,6 +42,16 @@ class ExplainerTest {
             [{"PSComputerName": "WEB-1", "VirtualizationBasedSecurityStatus": 2, "RequiredSecurityProperties": [0]}]""");
 
     @Test
+    void aDomainFromATableIsNotShownAsAssumed() {
+        Source table = source(
+                "list.csv", "name,product,roles,domain\ndc-1,windows-server-2025,domain-controller,north.test\n");
+
+        assertThat(fact(explain(List.of("dc-1"), table).getFirst(), "domain").told())
+                .containsExactly(Told.of(CheckText.FROM_DOMAIN_SOURCES.of(), "north.test", true));
+        assertThat(TextReport.render(explain(List.of("dc-1"), table))).doesNotContain("not read");
+    }
+
+    @Test
     void saysWhoToldWhatAndWhichOfThemHolds() {
         Explanation one = explain(List.of("WEB-1"), FLEET, GUARD).getFirst();
 

@@ -36,6 +36,9 @@ public enum CheckText implements MessageCode {
     // The source of a fact
     FROM_UPDATES_AND_BUILD("derived from the updates and the build", "aus Updates und Build abgeleitet"),
     FROM_BUILD("derived from the build", "aus dem Build abgeleitet"),
+    FROM_DOMAIN_SOURCES(
+            "from a column of domains, an export of the controllers, or the DNS name",
+            "aus einer Spalte mit Domänen, einem Export der Domänencontroller oder dem DNS-Namen"),
     FROM_DEFAULTS("defaults of the fleet files", "Standardwerte der Flottendateien"),
     FROM_EDITION_AND_BUILD(
             "no file; it follows from edition and build", "keine Datei; aus Edition und Build abgeleitet"),

@@ -167,6 +167,7 @@ final class ColumnReview {
                 read.addAll(placement.usedColumns());
             }
         }
+        domains.ifPresent(column -> read.addAll(column.usedColumns()));
         if (!ofObjects) {
             layout.ignoredHeadings(read, choices).forEach(inventory.tally()::unread);
         }

@@ -53,6 +53,11 @@ final class DomainColumn {
         }
     }
 
+    /// Its own, if a cell has named a domain.
+    List<Integer> usedColumns() {
+        return domains.values().stream().allMatch(String::isEmpty) ? List.of() : List.of(index);
+    }
+
     private String domain(String cell) {
         String name = cell.endsWith(".") ? cell.substring(0, cell.length() - 1) : cell;
         boolean isDomain =
