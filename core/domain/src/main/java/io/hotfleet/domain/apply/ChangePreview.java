@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// @param restartsSoon the machines that restart within a day, whether or not the change is the cause
 /// @param lastEndBefore when the last planned work ends without the change; absent if there is none
 /// @param lastEnd the same with the change
+/// @param outcomeBefore without the change, for the month that it concerns; absent unless it is `planned`
+/// @param outcome the same with the change
+/// @param fingerprint confirms the choice of a cumulative update; absent for other changes
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ChangePreview(
         boolean planned,
@@ -28,17 +31,31 @@ public record ChangePreview(
         List<Move> moves,
         List<String> restartsSoon,
         @Nullable Instant lastEndBefore,
-        @Nullable Instant lastEnd) {
+        @Nullable Instant lastEnd,
+        @Nullable ProtectionOutcome outcomeBefore,
+        @Nullable ProtectionOutcome outcome,
+        @Nullable String fingerprint) {
 
     public static ChangePreview unplanned(List<Text> risks) {
         return unknown(risks, ChangeText.EFFECT_UNKNOWN.of());
     }
 
     public static ChangePreview unknown(List<Text> risks, Message why) {
-        return new ChangePreview(false, risks, List.of(Text.of(why)), List.of(), List.of(), null, null);
+        return new ChangePreview(false, risks, List.of(Text.of(why)), List.of(), List.of(), null, null, null, null, null);
     }
 
-    /// Machines whose work changes in the same way.
+    public ChangePreview withRisks(List<Text> some) {
+        return new ChangePreview(
+                planned, some, summary, moves, restartsSoon, lastEndBefore, lastEnd, outcomeBefore, outcome, fingerprint);
+    }
+
+    public ChangePreview confirmedBy(@Nullable String value) {
+        return new ChangePreview(
+                planned, risks, summary, moves, restartsSoon, lastEndBefore, lastEnd, outcomeBefore, outcome, value);
+    }
+
+    /// Machines whose work changes in the same way. If a machine gets another update of the same month, that is one
+    /// move, which describes the new update.
     ///
     /// @param month that of the release; absent for a removal or a restart
     /// @param from the night of the work without the change; absent if it has no time then

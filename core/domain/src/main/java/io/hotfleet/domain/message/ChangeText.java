@@ -134,6 +134,9 @@ public enum ChangeText implements MessageCode {
     EFFECT_DROPPED(
             "{0}: {1} {1|machine is|machines are} no longer planned for {3} ({2})",
             "{0}: {1} Server {1|ist|sind} nicht mehr für {3} geplant ({2})"),
+    EFFECT_OMITTED(
+            "{0}: {1} {1|machine goes|machines go} without this on {3} ({2})",
+            "{0}: entfällt am {3} für {1} Server ({2})"),
     EFFECT_MORE_MOVES(
             "{0} later {0|move is|moves are} not listed here",
             "{0} spätere {0|Verschiebung ist|Verschiebungen sind} hier nicht aufgeführt"),
@@ -179,6 +182,9 @@ public enum ChangeText implements MessageCode {
     EFFECT_WAITING(
             "{0} {0|machine has|machines have} no time ({1}): {2}",
             "{0} Server {0|hat|haben} keinen Termin ({1}): {2}"),
+    EFFECT_THEN_WAITING(
+            "After {0|its|their} planned work, {0} {0|machine waits|machines wait} for a further update ({1}): {2}",
+            "Nach den geplanten Arbeiten {0|wartet|warten} {0} Server auf ein weiteres Update ({1}): {2}"),
     EFFECT_RESTARTS_SOON(
             "{0} {0|machine restarts|machines restart} within a day ({1})",
             "{0} Server {0|startet|starten} innerhalb eines Tages neu ({1})"),

@@ -64,11 +64,11 @@ public enum ExposureText implements MessageCode {
             "{0} {0|machine restarts|machines restart} for the cumulative update {2}: {1}",
             "{0} Computer {0|startet|starten} für das kumulative Update {2} neu: {1}"),
     CUMULATIVE_LOSES_HOTPATCHES(
-            "They get no hotpatches until the baseline of {1}, so each restarts for {0} more monthly {0|update|updates}, and for any out-of-band fix",
-            "Sie erhalten bis zur Baseline von {1} keine Hotpatches; jeder startet daher für {0} {0|weiteres Monatsupdate|weitere Monatsupdates} neu, und für jede außerplanmäßige Korrektur"),
+            "Machines with the cumulative update get no hotpatches until the baseline of {1}, so each restarts for {0} more monthly {0|update|updates}, and for any out-of-band fix",
+            "Server mit dem kumulativen Update erhalten bis zur Baseline von {1} keine Hotpatches; jeder startet daher für {0} {0|weiteres Monatsupdate|weitere Monatsupdates} neu, und für jede außerplanmäßige Korrektur"),
     CUMULATIVE_LOSES_NO_MONTH(
-            "They get no hotpatches until the baseline of {0}. That costs a further restart only for an out-of-band fix",
-            "Sie erhalten bis zur Baseline von {0} keine Hotpatches. Das kostet nur bei einer außerplanmäßigen Korrektur einen weiteren Neustart"),
+            "Machines with the cumulative update get no hotpatches until the baseline of {0}. That costs a further restart only for an out-of-band fix",
+            "Server mit dem kumulativen Update erhalten bis zur Baseline von {0} keine Hotpatches. Das kostet nur bei einer außerplanmäßigen Korrektur einen weiteren Neustart"),
     CUMULATIVE_SAME_FAULT(
             "{0} has the same fixes as the undone hotpatch {1}, and may have the same fault",
             "{0} enthält dieselben Korrekturen wie der zurückgenommene Hotpatch {1} und kann denselben Fehler haben"),

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.action;
 
+import io.hotfleet.domain.message.TimeText;
 import io.hotfleet.domain.NaturalOrder;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.calendar.Cadence;
@@ -24,7 +25,6 @@ import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveState;
 import io.hotfleet.planner.topology.Topology;
 import java.nio.charset.StandardCharsets;
-import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -175,7 +175,7 @@ public final class CumulativeSteering {
                 && Cadence.planned(month.product(), month.month().plusMonths(lost + 1L)) == Release.Kind.HOTPATCH) {
             lost++;
         }
-        YearMonth baseline = month.month().plusMonths(lost + 1L);
+        Message baseline = TimeText.month(month.month().plusMonths(lost + 1L));
         all.add(
                 lost == 0
                         ? ExposureText.CUMULATIVE_LOSES_NO_MONTH.of(baseline)

@@ -24,6 +24,19 @@ public record PreviewRequest(Map<String, Object> body) {
                 .with("kb", action instanceof RolloutAction.Undo undo ? undo.kb() : null);
     }
 
+    /// A resume of the rollout if it is paused. It can only follow another action.
+    public static PreviewRequest endPause(String rollout) {
+        return named("END_PAUSE").with("rollout", rollout);
+    }
+
+    /// Actions on rollouts, one after the other.
+    public static PreviewRequest sequence(List<PreviewRequest> steps) {
+        List<Map<String, Object>> following =
+                steps.stream().skip(1).map(PreviewRequest::body).toList();
+        return new PreviewRequest(new LinkedHashMap<>(steps.getFirst().body()))
+                .with("then", following.isEmpty() ? null : following);
+    }
+
     /// @param fix a CVE or a month
     public static PreviewRequest expediteFix(String fix, Urgency urgency) {
         return named("EXPEDITE_FIX").withOptionsOf(urgency).with("fix", fix);
@@ -44,6 +57,10 @@ public record PreviewRequest(Map<String, Object> body) {
 
     public static PreviewRequest placeHold(String name, Object hold) {
         return named("PLACE_HOLD").with("name", name).with("hold", hold);
+    }
+
+    public static PreviewRequest liftHold(String name) {
+        return named("LIFT_HOLD").with("name", name);
     }
 
     public static PreviewRequest addFreeze(Object freeze) {

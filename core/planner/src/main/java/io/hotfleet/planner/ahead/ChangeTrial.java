@@ -1,5 +1,8 @@
 package io.hotfleet.planner.ahead;
 
+import io.hotfleet.planner.action.CumulativeSteering;
+import org.jspecify.annotations.Nullable;
+import java.util.Comparator;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
@@ -52,6 +55,7 @@ public final class ChangeTrial {
     private final ProtectionTimes protection;
     private final List<Message> undoFreeze;
     private final Optional<UndoOutlook> undoOutlook;
+    private final @Nullable String fingerprint;
 
     private ChangeTrial(FleetChange change, InMemoryLiveFleet unchanged, InMemoryLiveFleet changed) {
         this.change = change;
@@ -64,18 +68,20 @@ public final class ChangeTrial {
                 change instanceof FleetChange.ExpediteFix urgent
                         ? MissingFix.of(changed.context(), urgent.fix()).machines()
                         : Map.of());
+        FleetChange first = change.steps().isEmpty() ? change : change.steps().getFirst();
         // The page of an undo lists its risks itself, so its freeze leads the summary.
-        this.undoFreeze = change instanceof FleetChange.Steer steer
+        this.undoFreeze = first instanceof FleetChange.Steer steer
                         && steer.action() instanceof RolloutAction.Undo undo
                         && !undo.passFreeze()
                 ? FreezeStatus.notice(changed.model().plan(), changed.minute(), 0, 0).stream()
                         .toList()
                 : List.of();
-        this.undoOutlook = change instanceof FleetChange.Steer(RolloutId id, RolloutAction.Undo undo)
+        this.undoOutlook = first instanceof FleetChange.Steer(RolloutId id, RolloutAction.Undo undo)
                 ? Optional.of(outlook(undo, changed.steer(id, FleetChange.REMARK)))
                 : Optional.empty();
         List<FleetHold> holds = List.copyOf(changed.holds().all());
         List<Message> accepted = change.applyTo(changed);
+        this.fingerprint = fingerprint(change, changed);
         this.changesHolds = !holds.equals(changed.holds().all());
         this.after = FleetSettings.of(changed);
         this.risks = texts(Stream.of(
@@ -91,6 +97,18 @@ public final class ChangeTrial {
         return new UndoOutlook(kb, steering.previewUndo(kb));
     }
 
+    /// The machines that are offered a cumulative update include those for which it has just been chosen.
+    private static @Nullable String fingerprint(FleetChange change, InMemoryLiveFleet changed) {
+        for (FleetChange.Steer step : change.steps()) {
+            if (step.action() instanceof RolloutAction.Cumulative chosen) {
+                return new CumulativeSteering(changed.steer(step.rollout(), FleetChange.REMARK))
+                        .preview(chosen.machines())
+                        .fingerprint();
+            }
+        }
+        return null;
+    }
+
     /// Throws whatever the change itself would throw.
     ///
     /// @param state of the same fleet, at the same moment
@@ -101,7 +119,11 @@ public final class ChangeTrial {
     /// Only the risks, which need one copy and no plan.
     public static ChangePreview unplanned(FleetTransaction fleet, LiveContext state, FleetChange change) {
         InMemoryLiveFleet copy = StateCopy.editable(fleet, state);
-        return ChangePreview.unplanned(new ChangeTrial(change, copy, copy).risks);
+        return new ChangeTrial(change, copy, copy).risksOnly();
+    }
+
+    private ChangePreview risksOnly() {
+        return ChangePreview.unplanned(risks).confirmedBy(fingerprint);
     }
 
     /// Compares the plans for the releases up to next month's. It uses the copies up, so call it once.
@@ -119,15 +141,18 @@ public final class ChangeTrial {
                 .sorted()
                 .toList();
         List<Message> holdEnds = endsOfNewHolds();
+        MonthProtection protectedBefore = MonthProtection.atStart(unchanged);
+        MonthProtection protectedAfter = MonthProtection.atStart(changed);
         UpdatePlan without = change instanceof FleetChange.ResumeFleet
                 ? RunAhead.planWithPause(unchanged, scope, outOfTime)
                 : RunAhead.plan(unchanged, scope, outOfTime);
         UpdatePlan with = RunAhead.plan(changed, scope, outOfTime);
         if (outOfTime.getAsBoolean()) {
-            return ChangePreview.unplanned(risks);
+            return risksOnly();
         }
         PlanDifference difference = new PlanDifference(without, with);
         List<ChangePreview.Move> moves = difference.moves();
+        YearMonth month = concernedMonth(moves, with);
         return new ChangePreview(
                 true,
                 risks,
@@ -142,7 +167,24 @@ public final class ChangeTrial {
                 moves,
                 difference.restartsSoon(),
                 PlanDifference.lastEnd(without),
-                PlanDifference.lastEnd(with));
+                PlanDifference.lastEnd(with),
+                protectedBefore.in(without, month),
+                protectedAfter.in(with, month),
+                fingerprint);
+    }
+
+    /// That of the rollout on which the change acts, or else the first one whose work it moves.
+    private YearMonth concernedMonth(List<ChangePreview.Move> moves, UpdatePlan plan) {
+        if (!change.steps().isEmpty()) {
+            return changed.steer(change.steps().getFirst().rollout(), FleetChange.REMARK)
+                    .before()
+                    .key()
+                    .month();
+        }
+        return moves.stream()
+                .flatMap(move -> Stream.ofNullable(move.month()))
+                .min(Comparator.naturalOrder())
+                .orElse(plan.month());
     }
 
     /// Why the change does less, or more, than one might expect.

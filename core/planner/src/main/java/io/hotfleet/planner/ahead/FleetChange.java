@@ -1,5 +1,8 @@
 package io.hotfleet.planner.ahead;
 
+import io.hotfleet.planner.rollout.RolloutState;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.message.ChangeText;
@@ -35,6 +38,11 @@ public sealed interface FleetChange {
     /// Returns the risks that a comparison of the policy and the members does not show.
     List<Message> applyTo(InMemoryLiveFleet copy);
 
+    /// Its actions on single rollouts, in their order.
+    default List<Steer> steps() {
+        return List.of();
+    }
+
     /// A change of the policy or the members.
     record Edit(Consumer<InMemoryLiveFleet> work) implements FleetChange {
         @Override
@@ -62,7 +70,46 @@ public sealed interface FleetChange {
         }
     }
 
+    /// Several actions that a client makes one after the other, as one decision.
+    record Sequence(List<FleetChange> changes) implements FleetChange {
+        @Override
+        public List<Steer> steps() {
+            return changes.stream().flatMap(one -> one.steps().stream()).toList();
+        }
+
+        @Override
+        public List<Message> applyTo(InMemoryLiveFleet copy) {
+            Set<Message> risks = new LinkedHashSet<>();
+            for (FleetChange change : changes) {
+                if (change instanceof EndPause end && end.applies(copy)) {
+                    risks.removeIf(risk -> risk.is(ExposureText.CUMULATIVE_HALTED));
+                }
+                risks.addAll(change.applyTo(copy));
+            }
+            return List.copyOf(risks);
+        }
+    }
+
+    /// Resumes a rollout only if it is paused, as the cumulative update of an undone month may be when it begins.
+    record EndPause(RolloutId rollout) implements FleetChange {
+        private boolean applies(InMemoryLiveFleet copy) {
+            return copy.steer(rollout, REMARK).before().state() instanceof RolloutState.Paused;
+        }
+
+        @Override
+        public List<Message> applyTo(InMemoryLiveFleet copy) {
+            return applies(copy)
+                    ? new Steer(rollout, new RolloutAction.Plain(ActionKind.RESUME)).applyTo(copy)
+                    : List.of();
+        }
+    }
+
     record Steer(RolloutId rollout, RolloutAction action) implements FleetChange {
+        @Override
+        public List<Steer> steps() {
+            return List.of(this);
+        }
+
         @Override
         public List<Message> applyTo(InMemoryLiveFleet copy) {
             Steering steering = copy.steer(rollout, REMARK);

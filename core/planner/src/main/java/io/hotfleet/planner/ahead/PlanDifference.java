@@ -1,5 +1,8 @@
 package io.hotfleet.planner.ahead;
 
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.IdentityHashMap;
 import io.hotfleet.domain.apply.ChangePreview.Move;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
@@ -31,9 +34,15 @@ record PlanDifference(UpdatePlan before, UpdatePlan after) {
     private record Work(
             String machine,
             UpdatePlan.Action action,
-            @Nullable String kb) {
+            @Nullable Object update) {
         static Work of(Entry entry) {
             return new Work(entry.name(), entry.action(), entry.kb());
+        }
+
+        /// The same for a month's hotpatch, its cumulative update, and its update for another Windows version.
+        static Work ofMonth(Entry entry) {
+            YearMonth month = regularMonth(entry);
+            return month == null ? of(entry) : new Work(entry.name(), entry.action(), month);
         }
     }
 
@@ -46,9 +55,7 @@ record PlanDifference(UpdatePlan before, UpdatePlan after) {
             @Nullable LocalDate to,
             @Nullable Message reason) {
         static Shift of(Entry work, @Nullable LocalDate from, @Nullable LocalDate to, @Nullable Message reason) {
-            // An out-of-band release has its month in common with the regular one, so it is named by its KB.
-            YearMonth month = work.kind() == Release.Kind.OUT_OF_BAND ? null : work.month();
-            return new Shift(work.action(), month, work.restart(), from, to, reason);
+            return new Shift(work.action(), regularMonth(work), work.restart(), from, to, reason);
         }
 
         Move toMove(List<Entry> entries) {
@@ -71,25 +78,53 @@ record PlanDifference(UpdatePlan before, UpdatePlan after) {
 
     /// In order of the night on which the work now happens, or would have happened.
     List<Move> moves() {
-        Map<Work, List<Entry>> unpaired = new LinkedHashMap<>();
-        before.timed().forEach(entry -> add(unpaired, Work.of(entry), entry));
         Map<Shift, List<Entry>> shifts = new LinkedHashMap<>();
+        Map<Entry, Entry> earlierOf = new IdentityHashMap<>();
+        List<Entry> unpaired = pair(before.timed(), Work::of, earlierOf);
+        List<Entry> dropped = pair(unpaired, Work::ofMonth, earlierOf);
         for (Entry now : after.timed()) {
-            List<Entry> candidates = unpaired.getOrDefault(Work.of(now), List.of());
-            Entry earlier = candidates.isEmpty() ? null : candidates.removeFirst();
+            Entry earlier = earlierOf.get(now);
             if (earlier == null || differ(earlier, now)) {
                 add(shifts, Shift.of(now, earlier == null ? null : earlier.night(), now.night(), null), now);
             }
         }
         Map<String, Message> reasons = new HashMap<>();
         waiting().forEach((reason, entries) -> entries.forEach(entry -> reasons.put(entry.name(), reason)));
-        unpaired.values().stream()
-                .flatMap(List::stream)
-                .forEach(entry -> add(shifts, Shift.of(entry, entry.night(), null, reasons.get(entry.name())), entry));
+        dropped.forEach(entry -> add(shifts, Shift.of(entry, entry.night(), null, reasons.get(entry.name())), entry));
         return shifts.entrySet().stream()
                 .map(shift -> shift.getKey().toMove(shift.getValue()))
                 .sorted(Comparator.comparing(move -> Objects.requireNonNullElse(move.to(), move.from())))
                 .toList();
+    }
+
+    /// Finds entries of the second plan for some of the first, and returns those for which there is none.
+    ///
+    /// @param earlierOf the pairs so far, by the entry of the second plan
+    private List<Entry> pair(List<Entry> earlier, Function<Entry, Work> identity, Map<Entry, Entry> earlierOf) {
+        Map<Work, List<Entry>> open = new HashMap<>();
+        after.timed().stream()
+                .filter(now -> !earlierOf.containsKey(now))
+                .forEach(now -> add(open, identity.apply(now), now));
+        List<Entry> unpaired = new ArrayList<>();
+        for (Entry entry : earlier) {
+            List<Entry> candidates = open.getOrDefault(identity.apply(entry), List.of());
+            if (candidates.isEmpty()) {
+                unpaired.add(entry);
+            } else {
+                earlierOf.put(candidates.removeFirst(), entry);
+            }
+        }
+        return unpaired;
+    }
+
+    /// An out-of-band release has its month in common with the regular one, so it is named by its KB.
+    private static @Nullable YearMonth regularMonth(Entry work) {
+        return work.kind() == Release.Kind.OUT_OF_BAND ? null : work.month();
+    }
+
+    /// The machines that have any work in the second plan.
+    Set<String> stillPlanned() {
+        return after.timed().stream().map(Entry::name).collect(Collectors.toSet());
     }
 
     /// The work that has no time in the second plan, by its reason.
@@ -143,6 +178,7 @@ record PlanDifference(UpdatePlan before, UpdatePlan after) {
 
     private static boolean differ(Entry earlier, Entry now) {
         return !Objects.equals(earlier.start(), now.start())
+                || !Objects.equals(earlier.kb(), now.kb())
                 || earlier.restart() != now.restart()
                 || !earlier.others().equals(now.others());
     }

@@ -1,5 +1,9 @@
 package io.hotfleet.planner.ahead;
 
+import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.Map;
+import java.util.Set;
 import io.hotfleet.domain.apply.ChangePreview.Move;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.message.ChangeText;
@@ -14,7 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/// Puts a [PlanDifference] into sentences.
+/// Puts a [PlanDifference] into sentences. They call a machine "no longer planned" or "without a time" only if it has
+/// no work at all.
 final class PreviewSummary {
     private static final int MOVES_MAX = 12;
     private static final int REASONS_MAX = 3;
@@ -24,11 +29,12 @@ final class PreviewSummary {
     /// @param causes why the change does less than one might expect
     static List<Message> of(PlanDifference difference, List<Move> moves, List<Message> causes) {
         List<Message> lines = new ArrayList<>();
-        moves.stream().limit(MOVES_MAX).map(PreviewSummary::sentence).forEach(lines::add);
+        Set<String> planned = difference.stillPlanned();
+        moves.stream().limit(MOVES_MAX).forEach(move -> lines.addAll(sentences(move, planned)));
         if (moves.size() > MOVES_MAX) {
             lines.add(ChangeText.EFFECT_MORE_MOVES.of(moves.size() - MOVES_MAX));
         } else if (moves.isEmpty()) {
-            lines.add(ChangeText.EFFECT_NO_MOVES.of(difference.after().month()));
+            lines.add(ChangeText.EFFECT_NO_MOVES.of(TimeText.month(difference.after().month())));
         }
         difference.newlyLate().entrySet().stream()
                 .limit(REASONS_MAX)
@@ -38,11 +44,10 @@ final class PreviewSummary {
         difference.waiting().entrySet().stream()
                 .sorted((one, other) -> other.getValue().size() - one.getValue().size())
                 .limit(REASONS_MAX)
-                .forEach(reason -> {
-                    List<String> names = PlanDifference.names(reason.getValue().stream());
-                    lines.add(ChangeText.EFFECT_WAITING.of(
-                            names.size(), ChangeWords.names(names), reworded(reason.getKey())));
-                });
+                .forEach(reason -> byPlanned(PlanDifference.names(reason.getValue().stream()), planned)
+                        .forEach((hasWork, names) -> lines.add(
+                                (hasWork ? ChangeText.EFFECT_THEN_WAITING : ChangeText.EFFECT_WAITING)
+                                        .of(names.size(), ChangeWords.names(names), reworded(reason.getKey())))));
         List<String> restarts = difference.restartsSoon();
         if (difference.after().paused()) {
             lines.add(ChangeText.EFFECT_PAUSED.of());
@@ -79,27 +84,36 @@ final class PreviewSummary {
                         .toList());
     }
 
-    private static Message sentence(Move move) {
+    /// By whether they have any work. Neither list is empty.
+    private static Map<Boolean, List<String>> byPlanned(List<String> machines, Set<String> planned) {
+        return machines.stream().collect(Collectors.groupingBy(planned::contains, TreeMap::new, Collectors.toList()));
+    }
+
+    private static List<Message> sentences(Move move, Set<String> planned) {
         Message work = move.restart() ? ChangeText.EFFECT_WITH_RESTART.of(work(move)) : work(move);
         int count = move.machines().size();
         Message names = ChangeWords.names(move.machines());
         LocalDate from = move.from();
         LocalDate to = move.to();
         if (to == null) {
-            return ChangeText.EFFECT_DROPPED.of(work, count, names, night(Objects.requireNonNull(from)));
+            Message night = night(Objects.requireNonNull(from));
+            return byPlanned(move.machines(), planned).entrySet().stream()
+                    .map(some -> (some.getKey() ? ChangeText.EFFECT_OMITTED : ChangeText.EFFECT_DROPPED)
+                            .of(work, some.getValue().size(), ChangeWords.names(some.getValue()), night))
+                    .toList();
         }
         if (from == null) {
-            return ChangeText.EFFECT_ADDED.of(work, count, names, night(to));
+            return List.of(ChangeText.EFFECT_ADDED.of(work, count, names, night(to)));
         }
-        return from.equals(to)
+        return List.of(from.equals(to)
                 ? ChangeText.EFFECT_SAME_NIGHT.of(work, count, names, Objects.requireNonNull(move.start()))
-                : ChangeText.EFFECT_MOVED.of(work, count, names, night(from), night(to));
+                : ChangeText.EFFECT_MOVED.of(work, count, names, night(from), night(to)));
     }
 
     private static Message work(Move move) {
         Message kbs = ChangeWords.names(move.kbs());
         return switch (move.action()) {
-            case INSTALL -> move.month() == null ? kbs : ChangeText.EFFECT_UPDATES.of(move.month());
+            case INSTALL -> move.month() == null ? kbs : ChangeText.EFFECT_UPDATES.of(TimeText.month(move.month()));
             case UNINSTALL -> ChangeText.EFFECT_REMOVAL.of(kbs);
             case RESTART, NONE -> ChangeText.EFFECT_FIXES.of();
         };

@@ -1,5 +1,7 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.domain.message.ChangeText;
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -94,10 +96,15 @@ class PreviewModelTest {
                     .as("%s: %s", which, move)
                     .isTrue();
             move.machines().forEach(machine -> {
-                assertWorks(unchanged, machine, move, move.from(), which);
-                assertWorks(changed, machine, move, move.to(), which);
+                // A move names the new update, which may replace another one of its month.
+                assertWorks(unchanged, machine, kb -> isRegular(move) || move.kbs().contains(kb), move.from(), which);
+                assertWorks(changed, machine, move.kbs()::contains, move.to(), which);
             });
         }
+        assertThat(named(preview, ChangeText.EFFECT_DROPPED, ChangeText.EFFECT_WAITING))
+                .as("%s: machines that are said to have no work", which)
+                .noneMatch(machine -> changed.done.stream().anyMatch(work -> work.machine().equals(machine) && work.start() > now))
+                .noneMatch(named(preview, ChangeText.EFFECT_ADDED, ChangeText.EFFECT_MOVED, ChangeText.EFFECT_SAME_NIGHT)::contains);
         assertThat(preview.lastEndBefore()).as(which).isEqualTo(lastEnd(unchanged, now));
         assertThat(preview.lastEnd()).as(which).isEqualTo(lastEnd(changed, now));
         assertThat(preview.restartsSoon())
@@ -107,6 +114,19 @@ class PreviewModelTest {
                         .map(Work::machine)
                         .toList());
         return !preview.moves().isEmpty();
+    }
+
+    private static boolean isRegular(ChangePreview.Move move) {
+        return move.month() != null && move.to() != null;
+    }
+
+    /// The machines in the brackets of some sentences.
+    private static List<String> named(ChangePreview preview, ChangeText... codes) {
+        return preview.summary().stream()
+                .filter(line -> Stream.of(codes).anyMatch(line.message()::is))
+                .map(line -> line.text().replaceFirst("^.*?\\(([^)]*?)( and \\d+ more)?\\).*", "$1"))
+                .flatMap(names -> Stream.of(names.split(", ")))
+                .toList();
     }
 
     /// Somewhere in a rollout. Every ninth fleet is paused, and every ninth has a paused rollout.
@@ -197,13 +217,13 @@ class PreviewModelTest {
 
     /// A night is a local date, so its work begins between the noon before it and two midnights after it in UTC.
     private static void assertWorks(
-            Trial trial, String machine, ChangePreview.Move move, LocalDate night, String which) {
+            Trial trial, String machine, Predicate<String> update, LocalDate night, String which) {
         if (night != null) {
             long midnight = Minutes.of(night.atStartOfDay(ZoneOffset.UTC).toInstant());
             assertThat(trial.done)
                     .as("%s: %s on %s", which, machine, night)
                     .anyMatch(work -> work.machine().equals(machine)
-                            && move.kbs().contains(work.kb())
+                            && update.test(work.kb())
                             && work.start() >= midnight - World.DAY / 2
                             && work.start() < midnight + 2 * World.DAY);
         }

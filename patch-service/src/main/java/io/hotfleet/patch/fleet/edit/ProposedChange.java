@@ -1,5 +1,9 @@
 package io.hotfleet.patch.fleet.edit;
 
+import io.hotfleet.planner.action.Holds;
+import java.util.stream.Stream;
+import java.util.EnumSet;
+import java.util.Set;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
@@ -63,8 +67,30 @@ record ProposedChange(
         @Nullable Boolean trustBackup,
         @Pattern(regexp = MissingFix.SYNTAX) @Nullable String fix,
         @Nullable Boolean passFreeze,
-        @Valid @Nullable HoldBody hold)
+        @Valid @Nullable HoldBody hold,
+        @Size(max = FOLLOWING_MAX) @Nullable List<@NotNull @Valid FollowingChange> then)
         implements BodyRules {
+
+    private static final int FOLLOWING_MAX = 20;
+    private static final Set<ProposedAction> LEADING =
+            EnumSet.of(ProposedAction.UNDO, ProposedAction.INSTALL_CUMULATIVE, ProposedAction.RESUME);
+
+    enum FollowingAction {
+        INSTALL_CUMULATIVE,
+        RESUME,
+        END_PAUSE
+    }
+
+    record FollowingChange(@NotNull FollowingAction action, @NotNull String rollout) {
+        FleetChange toChange() {
+            RolloutId id = new RolloutId(rollout);
+            return switch (action) {
+                case INSTALL_CUMULATIVE -> new FleetChange.Steer(id, new RolloutAction.Cumulative(List.of(), null));
+                case RESUME -> new FleetChange.Steer(id, new RolloutAction.Plain(ActionKind.RESUME));
+                case END_PAUSE -> new FleetChange.EndPause(id);
+            };
+        }
+    }
 
     enum ProposedAction {
         SET_POLICY,
@@ -85,7 +111,8 @@ record ProposedChange(
         ADD_MACHINE,
         EXPEDITE_FIX,
         PLACE_HOLD,
-        INSTALL_CUMULATIVE
+        INSTALL_CUMULATIVE,
+        LIFT_HOLD
     }
 
     @Override
@@ -107,6 +134,9 @@ record ProposedChange(
         requireAction(faults, freeze, "/freeze", ProposedAction.ADD_FREEZE);
         requireAction(faults, policy, "/policy", ProposedAction.SET_POLICY);
         requireAction(faults, witness, "/witness", ProposedAction.SET_WITNESS);
+        if (then != null && !LEADING.contains(action)) {
+            faults.add("/then", "is only allowed for UNDO, INSTALL_CUMULATIVE and RESUME");
+        }
         if (machines != null && machines.stream().anyMatch(Objects::isNull)) {
             faults.add("/machines", "must not contain null");
         }
@@ -121,6 +151,15 @@ record ProposedChange(
 
     /// @throws ProblemException if a field is missing. An edit finds that out when it is applied
     FleetChange toChange(String caller, UnaryOperator<HoldBody> onFleetClock) {
+        FleetChange first = firstChange(caller, onFleetClock);
+        return then == null
+                ? first
+                : new FleetChange.Sequence(
+                        Stream.concat(Stream.of(first), then.stream().map(FollowingChange::toChange))
+                                .toList());
+    }
+
+    private FleetChange firstChange(String caller, UnaryOperator<HoldBody> onFleetClock) {
         return switch (action) {
             case SET_POLICY -> chore(chores -> chores.setPolicy(needed(policy, "/policy")));
             case EDIT_MACHINES -> chore(chores -> chores.edit(needed(edit, "/edit"), caller));
@@ -146,6 +185,7 @@ record ProposedChange(
                 yield chore(
                         chores -> body.place(chores.in(), chores.plan().definition(), needed(name, "/name"), caller));
             }
+            case LIFT_HOLD -> new FleetChange.Edit(copy -> new Holds(copy).lift(needed(name, "/name")));
             case INSTALL_CUMULATIVE ->
                 steer(new RolloutAction.Cumulative(Objects.requireNonNullElse(machines, List.of()), null));
             case ADD_MACHINE -> new FleetChange.Edit(copy -> addMachine(copy, caller));

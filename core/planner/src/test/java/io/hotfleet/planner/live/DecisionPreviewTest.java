@@ -1,0 +1,134 @@
+package io.hotfleet.planner.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.domain.apply.ChangePreview;
+import io.hotfleet.domain.apply.ProtectionOutcome;
+import io.hotfleet.domain.fleet.ActionKind;
+import io.hotfleet.domain.fleet.FleetProblem.Text;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.planner.action.CumulativeSteering;
+import io.hotfleet.planner.action.RolloutAction;
+import io.hotfleet.planner.ahead.ChangeTrial;
+import io.hotfleet.planner.ahead.FleetChange;
+import io.hotfleet.planner.rollout.RolloutId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The ways out of a stopped month. February's hotpatch has crashed its pilot on Saturday, 15 February, which also
+/// holds the update of an older product. One server is on hold.
+class DecisionPreviewTest extends FleetStory {
+    private static final FleetChange UNDO_HOTPATCH = step(FEBRUARY, new RolloutAction.Undo(null, false));
+    private static final FleetChange CHOOSE = step(FEBRUARY, new RolloutAction.Cumulative(List.of(), null));
+    private static final FleetChange END_PAUSE = new FleetChange.EndPause(new RolloutId(FEBRUARY + "-" + CUMULATIVE));
+    private static final FleetChange ALL =
+            new FleetChange.Sequence(List.of(UNDO_HOTPATCH, CHOOSE, END_PAUSE, resume(OLDER_FEBRUARY)));
+
+    @BeforeEach
+    void crashThePilot() {
+        window = MaintenanceWindow.parse("saturday 12:00 6 UTC");
+        create(
+                AUTO,
+                "'rings': [{'name': 'pilot', 'machines': ['s-1', 'old-1'], 'soakMinutes': 120},"
+                        + " {'name': 'broad', 'sharePercent': 100}]");
+        servers("s", 4);
+        older("old-1", null);
+        older("old-2", null);
+        hold("s-4");
+        settle(Duration.between(now, Instant.parse("2025-02-15T12:10:00Z")));
+        work();
+        crash("s-1");
+        settle(Duration.ofHours(7));
+        assertThat(status(FEBRUARY)).isEqualTo("STOPPED");
+        assertThat(status(OLDER_FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");
+    }
+
+    @Test
+    void resumeRestartsOnlyTheOlderProduct() {
+        ChangePreview preview = preview(resume(FEBRUARY));
+
+        assertThat(preview.outcome().restarts()).isOne();
+        assertThat(preview.outcome().protectedBy()).isEqualTo(LocalDate.parse("2025-02-22"));
+        assertThat(preview.outcome().byLaterUpdate()).isZero();
+        assertThat(unprotected(preview.outcome())).containsExactly("On hold: [s-4]");
+        assertThat(preview.fingerprint()).isNull();
+    }
+
+    @Test
+    void undoLeavesTheServersToNextMonth() {
+        ProtectionOutcome outcome = preview(new FleetChange.Sequence(List.of(UNDO_HOTPATCH, resume(OLDER_FEBRUARY))))
+                .outcome();
+
+        assertThat(outcome.restarts()).as("the removal, and old-2").isEqualTo(2);
+        assertThat(outcome.byLaterUpdate()).isEqualTo(3);
+        assertThat(outcome.protectedBy()).isAfter("2025-03-11");
+    }
+
+    @Test
+    void sequenceDoesWhatItsPreviewShowed() {
+        ChangePreview preview = preview(ALL);
+
+        steer(FEBRUARY).undo();
+        new CumulativeSteering(steer(FEBRUARY)).choose(List.of(), preview.fingerprint());
+        END_PAUSE.applyTo(fleet);
+        steer(OLDER_FEBRUARY).resume();
+        issued.clear();
+        LocalDate lastWork = null;
+        while (now.isBefore(Instant.parse("2025-03-10T00:00:00Z"))) {
+            settle(Duration.ofHours(1));
+            lastWork = work().isEmpty() ? lastWork : LocalDate.parse(now.toString().substring(0, 10));
+        }
+
+        assertThat(updates()).containsExactly(CUMULATIVE, CUMULATIVE, CUMULATIVE, BASELINE, OLDER_UPDATE, OLDER_UPDATE);
+        assertThat(issued).filteredOn(command -> command.restart()).hasSize(preview.outcome().restarts());
+        assertThat(preview.outcome().protectedBy()).isEqualTo(lastWork);
+        assertThat(preview.outcome().machines()).isEqualTo(4);
+        assertThat(unprotected(preview.outcome())).containsExactly("On hold: [s-4]");
+        assertThat(preview.risks()).map(Text::text).noneMatch(risk -> risk.contains("until you resume"));
+    }
+
+    @Test
+    void cumulativeUpdateReplacesNextMonthsHotpatchInOneLine() {
+        steer(FEBRUARY).undo();
+        settle();
+
+        List<String> lines = preview(new FleetChange.Sequence(List.of(CHOOSE, END_PAUSE))).summary().stream()
+                .map(Text::text)
+                .toList();
+
+        assertThat(lines)
+                .anyMatch(line -> line.startsWith("Updates of March 2025, with a restart: "))
+                .noneMatch(line -> line.startsWith("Updates of March 2025: "))
+                .noneMatch(line -> line.contains("no longer planned"));
+    }
+
+    @Test
+    void withoutTimeToPlanTheChoiceCanStillBeConfirmed() {
+        ChangePreview unplanned = ChangeTrial.unplanned(fleet, fleet.context(), ALL);
+
+        assertThat(unplanned.outcome()).isNull();
+        assertThat(unplanned.fingerprint()).isEqualTo(preview(ALL).fingerprint()).isNotNull();
+    }
+
+    private static List<String> unprotected(ProtectionOutcome outcome) {
+        return outcome.unprotected().stream()
+                .map(group -> group.cause().text() + ": " + group.names())
+                .toList();
+    }
+
+    private static FleetChange resume(String rollout) {
+        return step(rollout, new RolloutAction.Plain(ActionKind.RESUME));
+    }
+
+    private static FleetChange step(String rollout, RolloutAction action) {
+        return new FleetChange.Steer(new RolloutId(rollout), action);
+    }
+
+    private ChangePreview preview(FleetChange change) {
+        return ChangeTrial.of(fleet, fleet.context(), change).preview(() -> false);
+    }
+}
