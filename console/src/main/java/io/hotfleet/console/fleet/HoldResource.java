@@ -30,7 +30,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
-import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.RestQuery;
 
 /// What people and alerts keep from being updated, and the updates that they have blocked.
@@ -87,9 +86,13 @@ class HoldResource {
 
     @POST
     @Path("removal")
-    public Response lift(@PathParam("fleet") String fleet, @RestForm String hold) {
-        restraints.lift(fleet, Address.required("/hold", hold));
-        return Address.seeOther(PAGE, fleet);
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    public Response lift(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
+        String hold = new ActionForm(submitted).required("hold");
+        return confirmations.orSave(fleet, submitted, PreviewRequest.liftHold(hold), () -> {
+            restraints.lift(fleet, hold);
+            return Address.seeOther(PAGE, fleet);
+        });
     }
 
     /// `Year end freeze` becomes `Year-end-freeze`: the name is part of a URL.

@@ -52,6 +52,6 @@ class MonthResource {
                 approves ? Address.required("/reason", reason) : null,
                 approves ? null : Address.orNull(reason),
                 Address.orNull(digest));
-        return Address.seeOther("/fleets/{fleet}/rollouts", fleet);
+        return Address.seeOther("/fleets/{fleet}", fleet);
     }
 }

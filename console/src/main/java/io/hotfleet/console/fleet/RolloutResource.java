@@ -23,6 +23,7 @@ import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -72,7 +73,7 @@ class RolloutResource {
             boolean justApproved)
             implements TemplateInstance {}
 
-    record UndoPage(String fleet, RolloutView rollout, UndoPreview preview) implements TemplateInstance {}
+    record UndoPage(String fleet, RolloutView rollout, UndoPreview preview, boolean back) implements TemplateInstance {}
 
     /// @param machine the names to which the operator has narrowed it
     record CumulativePage(
@@ -84,7 +85,7 @@ class RolloutResource {
             implements TemplateInstance {}
 
     /// Says what will happen, before it does.
-    record Confirmation(String fleet, RolloutView rollout, String action, String machine, UndoPreview preview)
+    record Confirmation(String fleet, RolloutView rollout, String action, String machine, boolean back)
             implements TemplateInstance {}
 
     /// The former list of rollouts is part of the fleet's first page.
@@ -131,21 +132,23 @@ class RolloutResource {
             @PathParam("fleet") String fleet,
             @PathParam("rollout") String rollout,
             @PathParam("action") String action,
-            @RestQuery String machine) {
+            @RestQuery String machine,
+            @RestQuery boolean back) {
         RolloutView now = rollouts.rollout(fleet, rollout);
-
-        UndoPreview preview = now.hotpatch()
-                .filter(_ -> action.equals("undo"))
-                .map(kb -> rollouts.previewUndo(fleet, rollout, kb))
-                .orElse(null);
-        return new Confirmation(fleet, now, action, Objects.toString(machine, ""), preview);
+        if (action.equals("undo")) {
+            return confirmUndo(fleet, rollout, now.hotpatch().orElseThrow(NotFoundException::new), back);
+        }
+        return new Confirmation(fleet, now, action, Objects.toString(machine, ""), back);
     }
 
     @GET
     @Path("{rollout}/updates/{kb}/undo")
     public TemplateInstance confirmUndo(
-            @PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @PathParam("kb") String kb) {
-        return new UndoPage(fleet, rollouts.rollout(fleet, rollout), rollouts.previewUndo(fleet, rollout, kb));
+            @PathParam("fleet") String fleet,
+            @PathParam("rollout") String rollout,
+            @PathParam("kb") String kb,
+            @RestQuery boolean back) {
+        return new UndoPage(fleet, rollouts.rollout(fleet, rollout), rollouts.previewUndo(fleet, rollout, kb), back);
     }
 
     @POST
@@ -155,13 +158,18 @@ class RolloutResource {
             @PathParam("fleet") String fleet,
             @PathParam("rollout") String rollout,
             @PathParam("kb") String kb,
+            @RestQuery boolean back,
             MultivaluedMap<String, String> submitted) {
         ActionForm form = new ActionForm(submitted);
-        return Address.seeOther(
-                "/fleets/{fleet}/rollouts/{rollout}",
-                fleet,
-                rollouts.undo(fleet, rollout, kb, form.query(form.action("undo")))
-                        .id());
+        RolloutView removing = rollouts.undo(fleet, rollout, kb, form.query(form.action("undo")));
+        return onwards(fleet, removing.id(), back);
+    }
+
+    /// @param back whether the action was chosen on the rollout's page, and not on the fleet's
+    private static Response onwards(String fleet, String rollout, boolean back) {
+        return back
+                ? Address.seeOther("/fleets/{fleet}/rollouts/{rollout}", fleet, rollout)
+                : Address.seeOther("/fleets/{fleet}", fleet);
     }
 
     @POST
@@ -171,6 +179,7 @@ class RolloutResource {
             @PathParam("fleet") String fleet,
             @PathParam("rollout") String rollout,
             @PathParam("action") String action,
+            @RestQuery boolean back,
             MultivaluedMap<String, String> submitted) {
         ActionForm form = new ActionForm(submitted);
         if (action.equals("approve")) {
@@ -181,7 +190,7 @@ class RolloutResource {
             RolloutAction chosen = form.action(action);
             rollouts.steer(fleet, rollout, chosen.kind().verb(), form.query(chosen));
         }
-        return Address.seeOther("/fleets/{fleet}/rollouts/{rollout}", fleet, rollout);
+        return onwards(fleet, rollout, back);
     }
 
     @GET
@@ -223,11 +232,10 @@ class RolloutResource {
         RolloutAction chosen = new RolloutAction.Cumulative(names, form.required("confirmed"));
         // A list that was edited after the preview is refused, and gets a preview of its own.
         return Refusal.orForm(
-                () -> Address.seeOther(
-                        "/fleets/{fleet}/rollouts/{rollout}",
-                        fleet,
-                        rollouts.steer(fleet, rollout, chosen.kind().verb(), form.query(chosen))
-                                .id()),
+                () -> {
+                    rollouts.steer(fleet, rollout, chosen.kind().verb(), form.query(chosen));
+                    return Address.seeOther("/fleets/{fleet}", fleet);
+                },
                 error -> cumulativePage(
                         fleet, rollout, names, error.problem().equals("preview-outdated") ? names : List.of(), error));
     }

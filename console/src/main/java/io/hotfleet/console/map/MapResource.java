@@ -5,6 +5,7 @@ import io.hotfleet.api.FleetMap;
 import io.hotfleet.api.ProtectionTotals;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.ServicePage;
+import io.hotfleet.console.decision.Decision;
 import io.hotfleet.console.fleet.FleetServices;
 import io.hotfleet.console.fleet.MonthlyReports;
 import io.hotfleet.console.fleet.Rollouts;
@@ -107,7 +108,7 @@ class MapResource {
                 fleet,
                 map,
                 hasEarlierMonth ? map.month().minusMonths(1) : null,
-                Need.asNeeds(map.problems(), fleet),
+                Need.asNeeds(Decision.otherProblems(map), fleet),
                 Band.of(map, shown.tables()),
                 NightsResource.address(map).orElse(null),
                 story,

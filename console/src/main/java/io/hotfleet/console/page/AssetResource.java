@@ -23,6 +23,7 @@ class AssetResource {
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("console.css", "text/css"),
             Map.entry("checklist.css", "text/css"),
+            Map.entry("decision.css", "text/css"),
             Map.entry("map.css", "text/css"),
             Map.entry("node.css", "text/css"),
             Map.entry("scenario.css", "text/css"),

@@ -23,6 +23,7 @@ final class Texts {
 
     static Properties read(Locale locale) {
         Properties texts = SharedTexts.with(Texts.class, "texts-chores", locale);
+        texts.putAll(SharedTexts.with(Texts.class, "texts-decision", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts-setup", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts-warnings", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts-services", locale));

@@ -32,7 +32,10 @@ public class Confirmations {
         this.viewer = viewer;
     }
 
-    record ChangePage(String fleet, ChangePreview effect, Map<String, List<String>> fields)
+    /// @param action as the preview's request names it
+    /// @param subject the hold, machine, cluster or group that it changes; empty if it names none
+    record ChangePage(
+            String fleet, String action, String subject, ChangePreview effect, Map<String, List<String>> fields)
             implements TemplateInstance {}
 
     /// @param save also runs at once if the viewer may not make the change, and reports that
@@ -42,9 +45,11 @@ public class Confirmations {
         if (submitted.containsKey("confirmed") || !viewer.operates()) {
             return save.get();
         }
+        String action = String.valueOf(change.body().get("action"));
+        String subject = String.valueOf(change.body().getOrDefault("name", ""));
         return effect(fleet, change)
                 .map(effect -> Response.ok(
-                                new ChangePage(fleet, effect, submitted).render(),
+                                new ChangePage(fleet, action, subject, effect, submitted).render(),
                                 MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
                         .build())
                 .orElseGet(save);
@@ -69,7 +74,7 @@ public class Confirmations {
         }
     }
 
-    static ChangePreview unavailable() {
+    public static ChangePreview unavailable() {
         return ChangePreview.unknown(List.of(), ChangeText.EFFECT_NO_PREVIEW.of());
     }
 }

@@ -31,10 +31,6 @@ public record ApplyPreview(ApplyResult result, List<Change> listed) {
             DiagnosticCode.BUILD_OF_OTHER_PRODUCT,
             DiagnosticCode.AZURE_LOCAL_HOST);
 
-    private static final int EFFECTS_SHOWN = 2;
-    private static final List<ChangeText> NEVER_FOLDED =
-            List.of(ChangeText.EFFECT_DROPPED, ChangeText.EFFECT_LATE, ChangeText.EFFECT_RESTARTS_SOON);
-
     /// @param key changes with the words, so that a confirmation covers only what was shown
     public record Risk(String key, Message words) {
 
@@ -99,31 +95,6 @@ public record ApplyPreview(ApplyResult result, List<Change> listed) {
                 .filter(one -> !one.isBookkeeping() && !one.onlyPlaces(added))
                 .toList();
         return own.stream().anyMatch(one -> one.change().action().writes()) ? own : all;
-    }
-
-    /// The first effects on the plan, and those that restart a machine soon or leave it unpatched.
-    public List<Message> mainEffects() {
-        List<Message> all = effects();
-        return all.stream()
-                .filter(line -> all.indexOf(line) < EFFECTS_SHOWN || isNeverFolded(line))
-                .toList();
-    }
-
-    public List<Message> otherEffects() {
-        List<Message> shown = mainEffects();
-        return effects().stream().filter(line -> !shown.contains(line)).toList();
-    }
-
-    private boolean isNeverFolded(Message line) {
-        return NEVER_FOLDED.stream().anyMatch(line::is)
-                || (result.paused() == null && line.is(ChangeText.EFFECT_INSTALLED_UNKNOWN));
-    }
-
-    private List<Message> effects() {
-        ChangePreview effect = result.review().effect();
-        return effect == null
-                ? List.of()
-                : effect.summary().stream().map(FleetProblem.Text::words).toList();
     }
 
     /// Whether the effect on the plan says enough, so that the rings and the next updates can be folded.

@@ -75,6 +75,8 @@ class TextsTest {
                 "texts-month_de.properties",
                 "texts-warnings.properties",
                 "texts-warnings_de.properties",
+                "texts-decision.properties",
+                "texts-decision_de.properties",
                 "texts-setup.properties",
                 "texts-setup_de.properties",
                 "texts-services.properties",

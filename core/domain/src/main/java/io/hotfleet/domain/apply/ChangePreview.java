@@ -41,12 +41,22 @@ public record ChangePreview(
     }
 
     public static ChangePreview unknown(List<Text> risks, Message why) {
-        return new ChangePreview(false, risks, List.of(Text.of(why)), List.of(), List.of(), null, null, null, null, null);
+        return new ChangePreview(
+                false, risks, List.of(Text.of(why)), List.of(), List.of(), null, null, null, null, null);
     }
 
     public ChangePreview withRisks(List<Text> some) {
         return new ChangePreview(
-                planned, some, summary, moves, restartsSoon, lastEndBefore, lastEnd, outcomeBefore, outcome, fingerprint);
+                planned,
+                some,
+                summary,
+                moves,
+                restartsSoon,
+                lastEndBefore,
+                lastEnd,
+                outcomeBefore,
+                outcome,
+                fingerprint);
     }
 
     public ChangePreview confirmedBy(@Nullable String value) {

@@ -1,6 +1,5 @@
 package io.hotfleet.planner.action;
 
-import io.hotfleet.domain.message.TimeText;
 import io.hotfleet.domain.NaturalOrder;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.calendar.Cadence;
@@ -8,6 +7,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.TimeText;
 import io.hotfleet.planner.machine.Mark.Kind;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;

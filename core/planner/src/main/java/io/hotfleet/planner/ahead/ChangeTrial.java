@@ -1,8 +1,5 @@
 package io.hotfleet.planner.ahead;
 
-import io.hotfleet.planner.action.CumulativeSteering;
-import org.jspecify.annotations.Nullable;
-import java.util.Comparator;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
@@ -12,6 +9,7 @@ import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.action.MissingFix;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Steering;
@@ -30,6 +28,7 @@ import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +37,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Previews a change: it copies a live fleet twice, makes the change in one copy, and compares their plans. It has no
 /// scheduling rule, and only reads the original.

@@ -1,8 +1,5 @@
 package io.hotfleet.planner.ahead;
 
-import io.hotfleet.planner.rollout.RolloutState;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.message.ChangeText;
@@ -24,10 +21,13 @@ import io.hotfleet.planner.rollout.MonthDecision;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 

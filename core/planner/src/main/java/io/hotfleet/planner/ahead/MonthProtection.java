@@ -17,7 +17,6 @@ import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +93,8 @@ record MonthProtection(InMemoryLiveFleet fleet, Map<String, String> installed) {
 
     private boolean hasRelease(String product, YearMonth month) {
         return fleet.model().plan().offers(product).stream()
-                .anyMatch(offer -> offer instanceof Offer.Regular && offer.month().equals(month));
+                .anyMatch(
+                        offer -> offer instanceof Offer.Regular && offer.month().equals(month));
     }
 
     /// An out-of-band release can precede its month's Patch Tuesday.

@@ -1,8 +1,5 @@
 package io.hotfleet.planner.ahead;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.util.IdentityHashMap;
 import io.hotfleet.domain.apply.ChangePreview.Move;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
@@ -17,6 +14,7 @@ import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +22,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +79,7 @@ record PlanDifference(UpdatePlan before, UpdatePlan after) {
     /// In order of the night on which the work now happens, or would have happened.
     List<Move> moves() {
         Map<Shift, List<Entry>> shifts = new LinkedHashMap<>();
-        Map<Entry, Entry> earlierOf = new IdentityHashMap<>();
+        IdentityHashMap<Entry, Entry> earlierOf = new IdentityHashMap<>();
         List<Entry> unpaired = pair(before.timed(), Work::of, earlierOf);
         List<Entry> dropped = pair(unpaired, Work::ofMonth, earlierOf);
         for (Entry now : after.timed()) {
@@ -100,7 +100,8 @@ record PlanDifference(UpdatePlan before, UpdatePlan after) {
     /// Finds entries of the second plan for some of the first, and returns those for which there is none.
     ///
     /// @param earlierOf the pairs so far, by the entry of the second plan
-    private List<Entry> pair(List<Entry> earlier, Function<Entry, Work> identity, Map<Entry, Entry> earlierOf) {
+    private List<Entry> pair(
+            List<Entry> earlier, Function<Entry, Work> identity, IdentityHashMap<Entry, Entry> earlierOf) {
         Map<Work, List<Entry>> open = new HashMap<>();
         after.timed().stream()
                 .filter(now -> !earlierOf.containsKey(now))

@@ -1,9 +1,5 @@
 package io.hotfleet.planner.ahead;
 
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.Set;
 import io.hotfleet.domain.apply.ChangePreview.Move;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.message.ChangeText;
@@ -16,7 +12,11 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Puts a [PlanDifference] into sentences. They call a machine "no longer planned" or "without a time" only if it has
 /// no work at all.
@@ -34,7 +34,8 @@ final class PreviewSummary {
         if (moves.size() > MOVES_MAX) {
             lines.add(ChangeText.EFFECT_MORE_MOVES.of(moves.size() - MOVES_MAX));
         } else if (moves.isEmpty()) {
-            lines.add(ChangeText.EFFECT_NO_MOVES.of(TimeText.month(difference.after().month())));
+            lines.add(ChangeText.EFFECT_NO_MOVES.of(
+                    TimeText.month(difference.after().month())));
         }
         difference.newlyLate().entrySet().stream()
                 .limit(REASONS_MAX)
@@ -45,8 +46,8 @@ final class PreviewSummary {
                 .sorted((one, other) -> other.getValue().size() - one.getValue().size())
                 .limit(REASONS_MAX)
                 .forEach(reason -> byPlanned(PlanDifference.names(reason.getValue().stream()), planned)
-                        .forEach((hasWork, names) -> lines.add(
-                                (hasWork ? ChangeText.EFFECT_THEN_WAITING : ChangeText.EFFECT_WAITING)
+                        .forEach((hasWork, names) ->
+                                lines.add((hasWork ? ChangeText.EFFECT_THEN_WAITING : ChangeText.EFFECT_WAITING)
                                         .of(names.size(), ChangeWords.names(names), reworded(reason.getKey())))));
         List<String> restarts = difference.restartsSoon();
         if (difference.after().paused()) {
@@ -105,9 +106,10 @@ final class PreviewSummary {
         if (from == null) {
             return List.of(ChangeText.EFFECT_ADDED.of(work, count, names, night(to)));
         }
-        return List.of(from.equals(to)
-                ? ChangeText.EFFECT_SAME_NIGHT.of(work, count, names, Objects.requireNonNull(move.start()))
-                : ChangeText.EFFECT_MOVED.of(work, count, names, night(from), night(to)));
+        return List.of(
+                from.equals(to)
+                        ? ChangeText.EFFECT_SAME_NIGHT.of(work, count, names, Objects.requireNonNull(move.start()))
+                        : ChangeText.EFFECT_MOVED.of(work, count, names, night(from), night(to)));
     }
 
     private static Message work(Move move) {

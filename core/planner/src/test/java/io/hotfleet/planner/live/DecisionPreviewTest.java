@@ -80,11 +80,14 @@ class DecisionPreviewTest extends FleetStory {
         LocalDate lastWork = null;
         while (now.isBefore(Instant.parse("2025-03-10T00:00:00Z"))) {
             settle(Duration.ofHours(1));
-            lastWork = work().isEmpty() ? lastWork : LocalDate.parse(now.toString().substring(0, 10));
+            lastWork =
+                    work().isEmpty() ? lastWork : LocalDate.parse(now.toString().substring(0, 10));
         }
 
         assertThat(updates()).containsExactly(CUMULATIVE, CUMULATIVE, CUMULATIVE, BASELINE, OLDER_UPDATE, OLDER_UPDATE);
-        assertThat(issued).filteredOn(command -> command.restart()).hasSize(preview.outcome().restarts());
+        assertThat(issued)
+                .filteredOn(command -> command.restart())
+                .hasSize(preview.outcome().restarts());
         assertThat(preview.outcome().protectedBy()).isEqualTo(lastWork);
         assertThat(preview.outcome().machines()).isEqualTo(4);
         assertThat(unprotected(preview.outcome())).containsExactly("On hold: [s-4]");
@@ -111,7 +114,9 @@ class DecisionPreviewTest extends FleetStory {
         ChangePreview unplanned = ChangeTrial.unplanned(fleet, fleet.context(), ALL);
 
         assertThat(unplanned.outcome()).isNull();
-        assertThat(unplanned.fingerprint()).isEqualTo(preview(ALL).fingerprint()).isNotNull();
+        assertThat(unplanned.fingerprint())
+                .isEqualTo(preview(ALL).fingerprint())
+                .isNotNull();
     }
 
     private static List<String> unprotected(ProtectionOutcome outcome) {

@@ -1,7 +1,5 @@
 package io.hotfleet.planner.model;
 
-import io.hotfleet.domain.message.ChangeText;
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +11,7 @@ import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Urgency;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -97,14 +97,18 @@ class PreviewModelTest {
                     .isTrue();
             move.machines().forEach(machine -> {
                 // A move names the new update, which may replace another one of its month.
-                assertWorks(unchanged, machine, kb -> isRegular(move) || move.kbs().contains(kb), move.from(), which);
+                assertWorks(
+                        unchanged, machine, kb -> isRegular(move) || move.kbs().contains(kb), move.from(), which);
                 assertWorks(changed, machine, move.kbs()::contains, move.to(), which);
             });
         }
         assertThat(named(preview, ChangeText.EFFECT_DROPPED, ChangeText.EFFECT_WAITING))
                 .as("%s: machines that are said to have no work", which)
-                .noneMatch(machine -> changed.done.stream().anyMatch(work -> work.machine().equals(machine) && work.start() > now))
-                .noneMatch(named(preview, ChangeText.EFFECT_ADDED, ChangeText.EFFECT_MOVED, ChangeText.EFFECT_SAME_NIGHT)::contains);
+                .noneMatch(machine ->
+                        changed.done.stream().anyMatch(work -> work.machine().equals(machine) && work.start() > now))
+                .noneMatch(
+                        named(preview, ChangeText.EFFECT_ADDED, ChangeText.EFFECT_MOVED, ChangeText.EFFECT_SAME_NIGHT)
+                                ::contains);
         assertThat(preview.lastEndBefore()).as(which).isEqualTo(lastEnd(unchanged, now));
         assertThat(preview.lastEnd()).as(which).isEqualTo(lastEnd(changed, now));
         assertThat(preview.restartsSoon())

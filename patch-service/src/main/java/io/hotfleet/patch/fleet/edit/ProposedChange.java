@@ -1,9 +1,5 @@
 package io.hotfleet.patch.fleet.edit;
 
-import io.hotfleet.planner.action.Holds;
-import java.util.stream.Stream;
-import java.util.EnumSet;
-import java.util.Set;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
@@ -13,6 +9,7 @@ import io.hotfleet.patch.fleet.Freezes;
 import io.hotfleet.patch.fleet.body.GroupBody;
 import io.hotfleet.patch.fleet.body.MachineBody;
 import io.hotfleet.patch.fleet.body.WindowBody;
+import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.MissingFix;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Urgency;
@@ -33,10 +30,13 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.time.YearMonth;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,8 @@ record ProposedChange(
         END_PAUSE
     }
 
-    record FollowingChange(@NotNull FollowingAction action, @NotNull String rollout) {
+    record FollowingChange(
+            @NotNull FollowingAction action, @NotNull String rollout) {
         FleetChange toChange() {
             RolloutId id = new RolloutId(rollout);
             return switch (action) {

@@ -55,6 +55,7 @@ class ActNowTest {
         assertThat(run(0, "request", "cancel", FLEET, "held")).containsPattern("restart +cancelled");
 
         page.navigate(PAGE + "/rollouts/2026-11-windows-server-2025/undo");
+        page.click("#now summary");
         press(page, "Remove now");
         assertThat(page.innerText("main")).contains("Remove KB5131077 and restart", "for the whole fleet");
         assertThat(run(0, "rollout", "undo", FLEET, "2026-11", "--dry-run", "--yes"))

@@ -1,7 +1,6 @@
 package io.hotfleet.system.console;
 
 import static io.hotfleet.system.console.SetupSteps.step;
-import static io.hotfleet.system.console.Visitor.follow;
 import static io.hotfleet.system.console.Visitor.press;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -42,8 +41,8 @@ class AnswersInBrowserTest {
     private static final int HEIGHT = 768;
     private static final int WORDS_MAX = 120;
 
-    /// All words on the first screen, apart from the navigation, tables, tiles and pictures. The set-up's open
-    /// questions and its warnings of missed updates are never folded, and do not count either.
+    /// All words on the first screen, apart from the navigation, tables, tiles and pictures. A decision, the
+    /// set-up's open questions and its warnings of missed updates are never folded, and do not count either.
     private static final String WORDS = """
             () => {
               const texts = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT);
@@ -51,7 +50,7 @@ class AnswersInBrowserTest {
               while (texts.nextNode()) {
                 const { parentElement: parent, data } = texts.currentNode;
                 const shown = parent.checkVisibility() && parent.getBoundingClientRect().top < innerHeight;
-                if (shown && parent.offsetWidth > 1 && !parent.closest('nav, table, .tiles, #proposed-groups, #confirm :is(.paused, .missing)')) {
+                if (shown && parent.offsetWidth > 1 && !parent.closest('nav, table, #decision, .tiles, #proposed-groups, #confirm :is(.paused, .missing)')) {
                   words += data.split(/\\s+/).filter(word => /\\p{L}{2}/u.test(word)).length;
                 }
               }
@@ -85,12 +84,13 @@ class AnswersInBrowserTest {
 
         page.navigate(map);
         assertThat(page.locator(".groups h4").allInnerTexts()).contains("1 - Prod A", "2 - Prod B");
-        String stopped = page.getAttribute("#needs .actions > a:not(.button)", "href");
+        String stopped = page.getAttribute("#decision header a", "href");
         page.navigate(stopped);
         assertThat(page.innerText("tr:has-text('NF-APP03')")).contains("2 - Prod B");
 
         checkThatTheClockWaits(map);
-        follow(page, "Undo: KB");
+        page.navigate(stopped);
+        Visitor.choose(page, "Undo: KB");
         press(page, "Undo: KB");
         page.locator("h1 .UNDOING").waitFor();
         // After their soak, the other products await a decision, while the removal only waits for its window.
@@ -183,7 +183,7 @@ class AnswersInBrowserTest {
         String map = page.getAttribute("#copy", "href");
         page.request().post(map + "/resume");
         page.navigate(map);
-        page.locator("#needs li:has-text('Rollout stopped') > .danger").waitFor();
+        page.locator("#decision [data-choice=undo]:has-text('Undo KB') .button").waitFor();
         LocalDate today = LocalDate.ofInstant(clock(map), ZoneId.of("Europe/Berlin"));
         Cli.Result frozen = SharedStack.CLI.run(
                 "hold", "add", fleet + "-trial", "stocktaking", "--from=" + today, "--until=" + today.plusDays(2));
@@ -194,8 +194,11 @@ class AnswersInBrowserTest {
     /// @param further gets the name of each page while it is open
     private void checkPages(String map, int servers, Consumer<String> further) {
         page.navigate(map);
-        checkFirstScreen("#needs", ".frozen", "#nights a[href*=night]", "#protected", ".tile");
-        checkFirstProblem();
+        checkFirstScreen("#decision", ".frozen", "#needs");
+        page.locator("#nights a[href*=night]").first().waitFor();
+        assertThat(page.innerText("#decision"))
+                .contains("is stopped", "Windows Server 2025")
+                .containsPattern("NF-|srv-");
         further.accept("first-map");
         checkTotals(servers);
 
@@ -238,7 +241,7 @@ class AnswersInBrowserTest {
     private void checkFirstProblem() {
         assertThat(page.innerText("#needs li"))
                 .startsWith("Rollout stopped")
-                .contains("Windows Server 2025", "Undo: KB")
+                .contains("Windows Server 2025", "Decide…")
                 .doesNotContain("windows-server");
         assertThat(page.innerText("#needs .who")).containsPattern("NF-|srv-");
     }

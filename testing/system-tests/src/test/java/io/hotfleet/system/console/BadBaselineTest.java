@@ -1,6 +1,5 @@
 package io.hotfleet.system.console;
 
-import static io.hotfleet.system.console.Visitor.follow;
 import static io.hotfleet.system.console.Visitor.press;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,12 +43,12 @@ class BadBaselineTest {
 
         try (Page page = visitor.signedIn("operator", new NewContextOptions())) {
             page.navigate("/fleets/" + FLEET + "/rollouts/2026-10-windows-server-2025");
-            follow(page, "Undo: " + KB);
+            Visitor.choose(page, "Undo: " + KB);
             assertThat(page.innerText("#loses")).contains("security fixes of " + KB);
-            assertThat(page.innerText("#effect")).contains("2 machines", KB);
+            assertThat(page.textContent("#effect")).contains("2 machines", KB);
             assertThat(visitor.barriers(page, "undo-baseline")).isEmpty();
             press(page, "Undo: " + KB);
-            follow(page, "Machines that keep the update");
+            Visitor.choose(page, "Machines that keep the update");
             assertThat(page.innerText("main")).contains("Remove now");
         }
 

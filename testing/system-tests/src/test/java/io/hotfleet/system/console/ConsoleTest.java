@@ -162,6 +162,7 @@ class ConsoleTest {
                 .isEqualTo(403);
 
         for (String step : List.of("Pause .PAUSED", "Resume :is(.RUNNING,.HELD)", "Abort .ABORTED")) {
+            operator.locator("#more").evaluate("actions => actions.open = true");
             operator.getByText(step.split(" ")[0] + "…").click();
             operator.getByLabel("Reason").fill("CHG-17 <b>" + step.split(" ")[0]);
             operator.locator("main button").click();

@@ -78,8 +78,9 @@ class ExposureInBrowserTest {
                 .contains("4 machines restart", "Add --yes");
 
         follow(page, "What you can do");
-        follow(page, "Install " + CUMULATIVE + " instead");
-        assertThat(page.innerText("#risks")).contains("4 machines restart", "2027-01", "same fault");
+        follow(page, "Install the cumulative update");
+        follow(page, "Only some servers");
+        assertThat(page.innerText("#risks")).contains("4 machines restart", "January 2027", "same fault");
         assertThat(visitor.barriersInBothLanguages(page, "cumulative")).isEmpty();
         page.click("summary:has-text('4 machines')");
         page.fill("[name=machine]", "web-9");
@@ -136,10 +137,10 @@ class ExposureInBrowserTest {
     private void undoTheHotpatch() {
         page.request().post(FLEET + "/resume");
         page.navigate(FLEET);
-        page.locator("#needs li:has-text('Rollout stopped') > .danger").waitFor();
+        page.locator("#decision [data-choice=undo] .button").waitFor();
         page.request().post(FLEET + "/pause", Visitor.form("reason=Test"));
         follow(page, "Undo");
-        press(page, "Undo: KB5131077");
+        press(page, "Undo");
     }
 
     private void search(String fix) {

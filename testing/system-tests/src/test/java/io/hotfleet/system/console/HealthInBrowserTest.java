@@ -45,7 +45,7 @@ class HealthInBrowserTest {
         page.locator("h1 .HELD").waitFor();
         assertThat(page.innerText("#status")).contains("6 of 24");
 
-        follow(page, "Health after the update");
+        Visitor.choose(page, "Health after the update");
         assertThat(page.innerText("#findings")).contains("KB5131077").containsIgnoringCase("memory");
         // The finding names only the pilots whose memory had risen enough at that time.
         assertThat(page.locator("#findings a").count()).isBetween(1, 6);

@@ -50,21 +50,19 @@ class IncidentInBrowserTest {
     }
 
     @Test
-    void theIncidentIsOneEntryWithButtonsThatFitsAPhone(Visitor visitor) {
+    void theIncidentIsOneDecisionWhoseOptionsFitAPhone(Visitor visitor) {
         page.navigate(FLEET);
-        page.locator("#needs:has-text('Windows Server 2016'):has-text('stop error')")
+        page.locator("#decision:has-text('Windows Server 2016'):has-text('crashed')")
                 .waitFor();
 
-        assertThat(page.locator("#needs li").count()).isOne();
-        assertThat(page.textContent("#needs")).doesNotContain("hotfleet ", "FLEET", "continue anyway");
-        assertThat(page.locator("#needs li > .button").allInnerTexts())
-                .singleElement()
-                .asString()
-                .contains("Undo", "KB5133464");
+        assertThat(page.locator("#needs li").count()).isZero();
+        assertThat(page.textContent("#decision")).doesNotContain("hotfleet ", "FLEET", "continue anyway");
+        assertThat(page.locator("#decision h3").allInnerTexts())
+                .containsExactly("Undo KB5133464", "Resume the rollout");
         try (Page phone = visitor.beside(page, new NewContextOptions().setLocale("de-DE"))) {
             phone.setViewportSize(390, PHONE_HEIGHT);
             phone.navigate(FLEET);
-            assertThat(phone.locator("#needs").boundingBox().height).isLessThan(PHONE_HEIGHT);
+            assertThat(phone.locator("[data-choice=undo]").boundingBox().height).isLessThan(PHONE_HEIGHT);
             assertThat(Visitor.englishOn(phone)).isEmpty();
         }
     }

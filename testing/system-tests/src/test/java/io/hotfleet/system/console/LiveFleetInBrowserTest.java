@@ -112,13 +112,12 @@ class LiveFleetInBrowserTest {
         page.selectOption("[name=ring]", "broad");
 
         Visitor.pressAndConfirm(page, "Add hold");
-        page.click("summary");
 
         assertThat(page.innerText("tbody")).contains("Year-end", "annual accounts", "broad", "4 Jan 2099, 08:00 UTC");
         assertThat(Visitor.download(page, "Download CSV")).contains("annual accounts");
         assertThat(visitor.barriers(page, "holds")).isEmpty();
         assertThat(page.request()
-                        .post("/fleets/ringed/holds/removal", form("hold=.."))
+                        .post("/fleets/ringed/holds/removal", form("hold=..&confirmed=true"))
                         .status())
                 .isEqualTo(400);
         assertThat(page.request()
@@ -129,7 +128,7 @@ class LiveFleetInBrowserTest {
                         .get("/fleets/ringed/machines/" + (pilot.equals("app-1") ? "app-2" : "app-1"))
                         .text())
                 .contains("Year-end");
-        press(page, "Lift: Year-end");
+        Visitor.pressAndConfirm(page, "Lift: Year-end");
         assertThat(page.innerText(".empty")).isEqualTo("There are no holds.");
     }
 

@@ -177,7 +177,7 @@ class PolicyInBrowserTest {
         page.locator("[name^=ring][name$=text]").all().forEach(window -> window.fill("Fri 22:00-04:00"));
         press(page, "Save");
 
-        assertThat(page.innerText("#effect"))
+        assertThat(page.textContent("#effect"))
                 .containsPattern("move.? from .* to Fri 17 Jan 2025")
                 .containsPattern("own window, .*app-10");
         assertThat(fleet.send(PATCH, "GET", "/policy", "")).doesNotContain("22:00");
@@ -187,7 +187,7 @@ class PolicyInBrowserTest {
     void expeditePageLoadsItsEffectForTheChosenOptions() {
         page.navigate("/fleets/edited");
         follow(page, "Windows Server 2025");
-        follow(page, "Expedite");
+        Visitor.choose(page, "Expedite");
         page.locator("[data-effect] :text('unless you allow restarts')").waitFor();
         page.check("[name=restarts]");
 

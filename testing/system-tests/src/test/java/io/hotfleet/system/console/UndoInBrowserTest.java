@@ -50,10 +50,11 @@ class UndoInBrowserTest {
         follow(page, "November 2026");
         page.locator("#failures tbody tr").nth(1).waitFor();
         // The pilots are first seen to be down, and report their stop errors once they are up again.
-        page.locator("#status:has-text('stop error'):has-text('Resume…')").waitFor();
+        page.locator("#status:has-text('stop error'):has-text('Decide…')").waitFor();
 
-        assertThat(page.locator("#decisions dt").allInnerTexts()).containsExactly("Undo: KB5131077…", "Resume…");
-        assertThat(page.innerText("#status")).containsOnlyOnce("stop error").contains("restarts once");
+        assertThat(page.locator("#status a:visible").allInnerTexts()).containsExactly("Decide…");
+        assertThat(page.innerText("#status")).containsOnlyOnce("stop error");
+        assertThat(page.textContent("#actions")).containsSubsequence("Undo: KB5131077…", "restarts once", "Resume…");
         assertThat(page.innerText("#rings")).doesNotContain("soak time left");
         assertThat(page.innerText("#updates"))
                 .contains("KB5131077", "It does not require a restart", "Known issue", "unhealthy with KB5131077")
@@ -79,10 +80,9 @@ class UndoInBrowserTest {
 
         decideAboutMachines(visitor);
 
-        follow(page, "Undo: KB5131077");
+        Visitor.choose(page, "Undo: KB5131077");
         assertThat(page.innerText("main"))
-                .contains("KB5131077", "restarts once")
-                .doesNotContain("KB5131080");
+                .contains("KB5131077", "restarts once", "neither blocks nor removes KB5131080");
         page.getByLabel("Reason").fill("stop errors");
         assertThat(visitor.barriers(page, "undo")).isEmpty();
         press(page, "Undo: KB5131077");
@@ -120,7 +120,7 @@ class UndoInBrowserTest {
         press(page, "Accept machines");
         assertThat(page.innerText("h1")).contains("2 with trouble (1 accepted)");
 
-        follow(page, "Skip machines");
+        Visitor.choose(page, "Skip machines");
         page.getByLabel("Machines, separated").fill("web-1, web-2, web-3");
         press(page, "Skip machines");
         int skipped = page.locator("#concerns tr:has-text('skipped')").count();
@@ -132,7 +132,7 @@ class UndoInBrowserTest {
     @Test
     void anUpdateIsBlockedFromItsRolloutAndUnblocked(Visitor visitor) {
         page.navigate(ROLLOUT);
-        follow(page, "Block KB5131080");
+        Visitor.choose(page, "Block KB5131080");
         page.getByLabel("Reason").fill("=breaks printing");
         press(page, "Block update");
 

@@ -156,6 +156,13 @@ public final class Visitor implements AutoCloseable {
         page.waitForLoadState();
     }
 
+    /// Follows a link among the folded actions of a rollout's page.
+    static void choose(Page page, String action) {
+        page.locator("#more").evaluate("actions => actions.open = true");
+        page.locator("#actions a:has-text('" + action + "')").click();
+        page.waitForLoadState();
+    }
+
     public static void press(Page page, String button) {
         page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button))
                 .click();

@@ -1,0 +1,63 @@
+package io.hotfleet.console.decision;
+
+import io.hotfleet.api.FleetMap;
+import io.hotfleet.api.RolloutView;
+import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.planner.problem.ProblemKind;
+import io.hotfleet.planner.wait.WaitCode;
+import io.quarkus.qute.TemplateExtension;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/// What pages ask about a fleet's decisions.
+@TemplateExtension
+final class DecisionTemplates {
+    private DecisionTemplates() {}
+
+    static List<Decision> decisions(FleetMap map) {
+        return Decision.all(map);
+    }
+
+    /// Changes when the options' figures should be forecast again.
+    static int forecastRevision(FleetMap map) {
+        List<String> held = Optional.ofNullable(map.census()).stream()
+                .flatMap(census -> census.rings().stream())
+                .flatMap(ring -> ring.tiles().stream())
+                .filter(FleetMap.Tile::onHold)
+                .map(FleetMap.Tile::machine)
+                .toList();
+        return Arrays.asList(
+                        map.at().truncatedTo(ChronoUnit.HOURS),
+                        map.protection(),
+                        map.paused(),
+                        map.freezes(),
+                        map.unapproved(),
+                        held,
+                        map.rollouts().stream().map(RolloutView::state).toList(),
+                        Decision.awaited(map).stream()
+                                .flatMap(decision -> decision.options().stream().map(decision::digest))
+                                .toList())
+                .hashCode();
+    }
+
+    /// Whether the fleet's first page has a decision about it.
+    static boolean awaitsDecision(RolloutView rollout) {
+        return SuspectedRollouts.isHaltedByItself(rollout);
+    }
+
+    /// The same for the most urgent problem of an incident, with the others.
+    static boolean awaitsDecision(FleetProblem problem, List<FleetProblem> related) {
+        return isDecided(problem) || related.stream().anyMatch(DecisionTemplates::isDecided);
+    }
+
+    private static boolean isDecided(FleetProblem problem) {
+        boolean isHeldByItself = problem.kind().equals(ProblemKind.HELD.name())
+                && (problem.id().equals(WaitCode.UNHEALTHY.name())
+                        || problem.id().equals(WaitCode.RETRY.name()));
+        return isHeldByItself
+                || problem.kind().equals(ProblemKind.STOPPED.name())
+                || problem.kind().equals(ProblemKind.HOTPATCH_UNDONE.name());
+    }
+}

@@ -1,0 +1,136 @@
+package io.hotfleet.system.console;
+
+import static io.hotfleet.system.console.SetupSteps.step;
+import static io.hotfleet.system.console.Visitor.follow;
+import static io.hotfleet.system.console.Visitor.press;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser.NewContextOptions;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.BoundingBox;
+import io.hotfleet.system.stack.SharedStack;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// An untidy estate as a practice fleet, with a faulty November and a hold. Every preview is short, and has its button
+/// on a laptop's first screen.
+@ExtendWith({SharedStack.class, Visit.class})
+@Tag("slow")
+class BadMonthInBrowserTest {
+    private static final Path FILES = Path.of("src/test/resources/live").toAbsolutePath();
+    private static final String FLEET = "/fleets/untidy-trial";
+    private static final String ROLLOUT = FLEET + "/rollouts/2026-11-windows-server-2025";
+    private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\d]\\S*");
+    private static final int WORDS_MAX = 150;
+    private static final int WIDTH = 1366;
+    private static final int HEIGHT = 768;
+
+    private final List<String> faults = new ArrayList<>();
+    private Page page;
+
+    @AfterAll
+    static void remove() {
+        AppliedFleet.delete("untidy-trial");
+        AppliedFleet.delete("untidy");
+    }
+
+    @Test
+    void everyPreviewIsShortAndOneDecisionProtectsAllButTheHeldServer(Visitor visitor) {
+        page = visitor.signedIn("operator", new NewContextOptions().setTimezoneId("Europe/Berlin"));
+        page.setViewportSize(WIDTH, HEIGHT);
+        practiseNovember();
+
+        page.navigate(FLEET + "/holds");
+        page.fill("[name=name]", "audit");
+        page.fill("main [name=machine]", "APP03");
+        page.locator("[name=reason]").first().fill("Audit");
+        press(page, "Add hold");
+        measure("hold", "main", "[name=confirmed]");
+        Visitor.confirm(page);
+        press(page, "Lift: audit");
+        measure("lift", "main", "[name=confirmed]");
+
+        page.navigate(FLEET);
+        page.locator("[data-choice=resume] .unprotected").waitFor();
+        String offered = page.innerText("[data-choice=cumulative]");
+        assertThat(offered).contains("Nov", "On hold (APP03)");
+        assertThat(page.innerText("[data-choice=undo]")).contains("only with a later update");
+
+        for (String option : List.of("undo", "cumulative", "resume")) {
+            open(FLEET + "/decision/2026-11-windows-server-2025/" + option);
+        }
+        for (String action : List.of("undo", "resume", "abort", "accept")) {
+            open(ROLLOUT + "/" + action);
+        }
+        open(FLEET + "/months/2026-11/resume");
+        open(FLEET + "/pause");
+        open(FLEET + "/resume");
+        page.navigate(FLEET + "/windows/machines/APP01");
+        page.fill("[name=text]", "Fri 22:00-04:00");
+        press(page, "Save");
+        measure("window", "main", "[name=confirmed]");
+        // A simulated fleet takes no workbook.
+        SetupSteps.uploadAgain(page, "untidy", FILES.resolve("virtual-newer.xlsx"));
+        measure("workbook", "#confirm", "#create button");
+        assertThat(page.textContent("#effect")).contains("APP05").doesNotContain("no longer planned");
+        assertThat(faults).isEmpty();
+
+        page.navigate(FLEET);
+        follow(page, "Install the cumulative update");
+        press(page, "Install the cumulative update");
+        assertThat(page.url()).endsWith(FLEET);
+        assertThat(page.locator("#decision").count()).isZero();
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(3))
+                .pollInSameThread()
+                .until(() -> page.request().get(FLEET + "?month=2026-11").text().contains("54 of 55"));
+    }
+
+    private void practiseNovember() {
+        SetupSteps.upload(page, "untidy", FILES.resolve("virtual.xlsx"));
+        SetupSteps.correct(
+                page, () -> page.getByLabel("Leave OLDAPP01 out instead").click());
+        SetupSteps.leaveOutUnusableRows(page);
+        page.check("[name=hotpatching][value=yes]");
+        step(page, "preview");
+        step(page, "apply");
+        page.waitForURL("**/fleets/untidy/setup");
+        page.request().post("/fleets/untidy/setup/try", Visitor.form("firstMonth=2026-11&faulty=true"));
+        page.request().post(FLEET + "/resume");
+        page.navigate(FLEET);
+        page.locator("#decision:has-text('crashed') .remarks:has-text('Server 2016')")
+                .waitFor();
+    }
+
+    private void open(String address) {
+        page.navigate(address);
+        if (page.locator("[data-effect]").count() > 0) {
+            page.locator("#effect").waitFor();
+        }
+        measure(address, "main", "main form[method=post] button:visible");
+    }
+
+    /// Lost protections and omitted servers are never folded, and count towards no limit.
+    private void measure(String name, String preview, String button) {
+        int words = words(preview) - words("#risks, #products .missing, #left-out");
+        BoundingBox box = page.locator(button).first().boundingBox();
+        double bottom = box.y + box.height + ((Number) page.evaluate("scrollY")).doubleValue();
+        if (words > WORDS_MAX || bottom > HEIGHT) {
+            faults.add("%s has %d words, and its button ends at %.0f px".formatted(name, words, bottom));
+        }
+    }
+
+    private int words(String selector) {
+        return page.locator(selector).allInnerTexts().stream()
+                .mapToInt(text -> (int) WORD.matcher(text).results().count())
+                .sum();
+    }
+}
