@@ -1,5 +1,8 @@
 package io.hotfleet.planner.live;
 
+import java.time.YearMonth;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.apply.ChangePreview;
@@ -117,6 +120,42 @@ class DecisionPreviewTest extends FleetStory {
         assertThat(unplanned.fingerprint())
                 .isEqualTo(preview(ALL).fingerprint())
                 .isNotNull();
+    }
+
+    /// The cumulative update is no later release than the hotpatch, so it cannot show that the fault is cured.
+    @Test
+    void nextMonthIsSuspectedOnlyUntilTheHarmedServerHasSoakedIt() {
+        releaseMarch();
+        releases.add(new Release(
+                OLDER,
+                YearMonth.of(2025, 3),
+                LocalDate.parse("2025-03-11"),
+                Release.Kind.CUMULATIVE,
+                "KB9001903",
+                17_763,
+                3,
+                false,
+                Release.Restart.ALWAYS,
+                Release.TrackEffect.BREAKS,
+                null,
+                null,
+                null,
+                null,
+                null));
+        fleet.setCatalogue(Catalogue.of(releases));
+        ALL.applyTo(fleet);
+        workUntil("2025-03-12T00:00:00Z");
+
+        assertThat(rollout("2025-03-" + OLDER).clearance().suspicion().source()).isEqualTo(FEBRUARY);
+        workUntil("2025-03-23T00:00:00Z");
+        assertThat(node("old-2").kb()).isEqualTo("KB9001903");
+    }
+
+    private void workUntil(String end) {
+        while (now.isBefore(Instant.parse(end))) {
+            settle(Duration.ofHours(1));
+            work();
+        }
     }
 
     private static List<String> unprotected(ProtectionOutcome outcome) {
