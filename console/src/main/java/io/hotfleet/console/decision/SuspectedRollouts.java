@@ -32,10 +32,19 @@ record SuspectedRollouts(List<RolloutView> held, List<RolloutView> soaking, List
                         .filter(other -> !other.product().equals(source.product()))
                         .filter(other -> hasTrouble(other)
                                 || suspicion(other, map)
-                                        .map(problem -> source.id().equals(problem.incident()))
+                                        .map(problem -> isDecided(problem.incident(), source, map))
                                         .orElse(causesSuspicion))
                         .toList(),
                 map);
+    }
+
+    /// A problem names only one of its causes, which may be another product's update that has been undone already.
+    private static boolean isDecided(@Nullable String cause, RolloutView source, FleetMap map) {
+        return source.id().equals(cause)
+                || map.rollouts().stream()
+                        .anyMatch(one -> one.id().equals(cause)
+                                && one.wasUndone()
+                                && one.month().equals(source.month()));
     }
 
     /// A suspected rollout, and those that its resume would release too.

@@ -123,6 +123,16 @@ class DecisionTest {
     }
 
     @Test
+    void productThatNamesAnotherUndoneUpdateAsItsCauseIsCoveredToo() {
+        undone();
+        rollout(THIRD, "UNDONE");
+        held(OLD, THIRD);
+
+        assertThat(Decision.all(map())).hasSize(1);
+        assertThat(option(Choice.RELEASE).steps()).containsExactly(RELEASE);
+    }
+
+    @Test
     void productsThatAreHeldForAnEarlierMonthAreOneDecision() {
         held(NEW, "2026-10-new");
         held(OLD, "2026-10-new");

@@ -1,12 +1,11 @@
 package io.hotfleet.planner.live;
 
-import java.time.YearMonth;
-import io.hotfleet.domain.catalog.Catalogue;
-import io.hotfleet.domain.catalog.Release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.apply.ProtectionOutcome;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
@@ -18,6 +17,7 @@ import io.hotfleet.planner.rollout.RolloutId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

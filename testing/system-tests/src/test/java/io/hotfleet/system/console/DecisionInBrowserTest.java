@@ -132,7 +132,6 @@ class DecisionInBrowserTest {
                         .toArray(String[]::new));
         run("fleet", "resume", FLEET);
         page = visitor.signedIn("operator", new NewContextOptions());
-        page.setDefaultTimeout(30000);
         Awaitility.await().atMost(Duration.ofMinutes(3)).pollInSameThread().until(() -> page.request()
                 .get(FIRST_PAGE + "/rollouts/" + NOVEMBER + "2019")
                 .text()

@@ -40,7 +40,7 @@ class HealthInBrowserTest {
         run(0, "fleet", "resume", FLEET);
         Page page = visitor.signedIn("operator", new NewContextOptions());
         page.navigate("/fleets/" + FLEET);
-        follow(page, "November 2026");
+        follow(page, "Windows Server 2025");
         page.locator("h1 .harm").waitFor();
         page.locator("h1 .HELD").waitFor();
         assertThat(page.innerText("#status")).contains("6 of 24");

@@ -47,7 +47,7 @@ class UndoInBrowserTest {
         page.navigate(FLEET);
         follow(page, "Resume fleet");
         press(page, "Resume fleet");
-        follow(page, "November 2026");
+        follow(page, "Windows Server 2025");
         page.locator("#failures tbody tr").nth(1).waitFor();
         // The pilots are first seen to be down, and report their stop errors once they are up again.
         page.locator("#status:has-text('stop error'):has-text('Decide…')").waitFor();
