@@ -76,7 +76,7 @@ class MapResource {
             @Nullable YearMonth earlier,
             YearMonth later,
             @Nullable ProtectionTotals totals,
-            int harmed,
+            int crashed,
             List<Band> bands,
             List<RolloutView> rollouts)
             implements TemplateInstance {}

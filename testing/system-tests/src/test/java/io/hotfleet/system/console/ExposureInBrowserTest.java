@@ -104,14 +104,6 @@ class ExposureInBrowserTest {
                 .contains("waiting", "web-1", "Inventur")
                 .doesNotContain("web-2", "last-1");
         page.navigate(FLEET);
-        page.locator(".month-head h2:text-is('December 2026')").waitFor();
-        follow(page, "November 2026");
-        assertThat(page.innerText("#protected")).contains("3 of 4", "1 waiting");
-        assertThat(page.innerText(".tile.is-WAITING")).contains("web-1");
-        assertThat(page.innerText("#rollouts")).contains("undone", CUMULATIVE).doesNotContain("December");
-        assertThat(visitor.barriersInBothLanguages(page, "earlier-month")).isEmpty();
-
-        page.navigate(FLEET);
         page.click(".tile.on-hold");
         assertThat(page.url()).endsWith(FLEET + "/machines/web-1");
         assertThat(page.innerText("#exposure")).contains("Inventur");
@@ -119,6 +111,22 @@ class ExposureInBrowserTest {
         assertThat(page.innerText("aside.simulated")).startsWith("Simulated fleet");
         page.navigate("/administration/import");
         assertThat(visitor.barriersInBothLanguages(page, "import-start")).isEmpty();
+
+        checkNovemberOnceItHasEnded(visitor);
+    }
+
+    /// The hold keeps the simulation in November.
+    private void checkNovemberOnceItHasEnded(Visitor visitor) {
+        assertThat(SharedStack.CLI.run("hold", "remove", "exposed", "audit").exitCode())
+                .isZero();
+        page.navigate(FLEET);
+        page.locator(".month-head .years a").waitFor();
+
+        page.navigate(FLEET + "?month=2026-11");
+        assertThat(page.innerText("#protected")).contains("4 of 4", "1 had a stop error");
+        assertThat(page.innerText(".tile.harmed")).contains("test-1");
+        assertThat(page.innerText("#rollouts")).contains("undone", CUMULATIVE).doesNotContain("December 2026");
+        assertThat(visitor.barriersInBothLanguages(page, "earlier-month")).isEmpty();
     }
 
     @Test
