@@ -90,7 +90,7 @@ class AnswersInBrowserTest {
 
         checkThatTheClockWaits(map);
         page.navigate(stopped);
-        Visitor.choose(page, "Undo: KB");
+        Visitor.choose(page, "Undo: KB5131077");
         press(page, "Undo: KB");
         page.locator("h1 .UNDOING").waitFor();
         // After their soak, the other products await a decision, while the removal only waits for its window.
