@@ -4,6 +4,7 @@ import io.hotfleet.api.RolloutView;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.OfferedAction;
 import io.quarkus.qute.TemplateExtension;
+import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +17,9 @@ final class RolloutLinks {
 
     /// The first that responds to what needs a person, or else the pause. Null if there is neither.
     static @Nullable OfferedAction mainAction(RolloutView rollout) {
+        // Whoever has unblocked an undone update means to start it again.
         return rollout.decisions().stream()
-                .findFirst()
+                .min(Comparator.comparing(action -> !action.is(ActionKind.RESTART)))
                 .or(() -> rollout.actions().stream()
                         .filter(action -> action.is(ActionKind.PAUSE))
                         .findAny())
