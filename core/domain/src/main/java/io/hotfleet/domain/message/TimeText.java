@@ -3,7 +3,6 @@ package io.hotfleet.domain.message;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -24,13 +23,6 @@ public final class TimeText {
     /// Such as `14 Jan 2025, 18:00 CET`.
     public static String of(Instant time, Locale locale, ZoneId zone) {
         return format(time.atZone(zone), "HH:mm", locale);
-    }
-
-    /// Such as `January 2025`, in the language of whoever reads the message.
-    public static Message month(YearMonth month) {
-        DateTimeFormatter words = DateTimeFormatter.ofPattern("LLLL uuuu", Locale.ENGLISH);
-        return CommonText.BILINGUAL.of(
-                words.format(month), words.withLocale(Locale.GERMAN).format(month));
     }
 
     /// For records of events; the seconds are omitted if they are 0.

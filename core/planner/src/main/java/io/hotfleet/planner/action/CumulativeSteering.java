@@ -7,7 +7,6 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
-import io.hotfleet.domain.message.TimeText;
 import io.hotfleet.planner.machine.Mark.Kind;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -175,7 +174,7 @@ public final class CumulativeSteering {
                 && Cadence.planned(month.product(), month.month().plusMonths(lost + 1L)) == Release.Kind.HOTPATCH) {
             lost++;
         }
-        Message baseline = TimeText.month(month.month().plusMonths(lost + 1L));
+        Message baseline = MonthName.of(month.month().plusMonths(lost + 1L));
         all.add(
                 lost == 0
                         ? ExposureText.CUMULATIVE_LOSES_NO_MONTH.of(baseline)

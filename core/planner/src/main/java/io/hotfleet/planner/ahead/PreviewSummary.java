@@ -7,6 +7,7 @@ import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.TimeText;
+import io.hotfleet.planner.action.MonthName;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ final class PreviewSummary {
             lines.add(ChangeText.EFFECT_MORE_MOVES.of(moves.size() - MOVES_MAX));
         } else if (moves.isEmpty()) {
             lines.add(ChangeText.EFFECT_NO_MOVES.of(
-                    TimeText.month(difference.after().month())));
+                    MonthName.of(difference.after().month())));
         }
         difference.newlyLate().entrySet().stream()
                 .limit(REASONS_MAX)
@@ -115,7 +116,7 @@ final class PreviewSummary {
     private static Message work(Move move) {
         Message kbs = ChangeWords.names(move.kbs());
         return switch (move.action()) {
-            case INSTALL -> move.month() == null ? kbs : ChangeText.EFFECT_UPDATES.of(TimeText.month(move.month()));
+            case INSTALL -> move.month() == null ? kbs : ChangeText.EFFECT_UPDATES.of(MonthName.of(move.month()));
             case UNINSTALL -> ChangeText.EFFECT_REMOVAL.of(kbs);
             case RESTART, NONE -> ChangeText.EFFECT_FIXES.of();
         };
