@@ -161,7 +161,12 @@ final class FirstCauses {
 
     /// While the month's update that did the harm is still stopped, the decision on that one comes first.
     private Optional<FirstCause> suspicion(Rollout rollout, String source) {
-        if (!new Suspicions(reader.in(), all).awaitedTrials(rollout).isEmpty()) {
+        Suspicions now = new Suspicions(reader.in(), all);
+        if (now.against(rollout).isEmpty()) {
+            // Another product has been resumed, and the next round releases this one.
+            return Optional.empty();
+        }
+        if (!now.awaitedTrials(rollout).isEmpty()) {
             return FirstCause.of(StatusCause.OTHER_SERVER, StatusText.AWAITS_TRIALS.of(source));
         }
         return Optional.ofNullable(rollouts.get(source))

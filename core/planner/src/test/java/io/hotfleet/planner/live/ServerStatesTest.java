@@ -84,6 +84,18 @@ class ServerStatesTest extends FleetStory {
     }
 
     @Test
+    void aServerOfAnotherProductStopsWaitingAsSoonAsTheDecisionIsMade() {
+        createRings(AUTO);
+        older("late-old", null);
+        work();
+        crash("test-1");
+        settle();
+
+        steer(FEBRUARY).resume();
+        assertThat(reason("late-old")).doesNotContain("waits for you");
+    }
+
+    @Test
     void laterRingsWaitForAHoldBeforeTheRolloutHasReachedIt() {
         createRings();
         hold("early-1");
