@@ -183,6 +183,16 @@ public record Decision(Situation situation, RolloutView rollout, List<FleetProbl
         return options.stream().allMatch(option -> option.covered().equals(first)) ? first : List.of();
     }
 
+    /// The suspected rollouts that some option cannot resume yet. Its figures assume that they stay held.
+    public List<RolloutView> stillWithPilots() {
+        return options.stream()
+                .flatMap(option -> option.left().stream())
+                .filter(left -> left.reason() == Option.Reason.NOT_HELD_YET)
+                .map(Option.Left::rollout)
+                .distinct()
+                .toList();
+    }
+
     /// Changes with what the option does, and with the failures and harm that a resume accepts.
     String digest(Option option) {
         Stream<Object> accepted = option.choice() == Choice.RESUME

@@ -70,18 +70,19 @@ class DecisionResource {
     @GET
     public TemplateInstance figures(@PathParam("fleet") String fleet) {
         List<Forecast> forecasts = new ArrayList<>();
-        Decision.awaited(calls.map(fleet)).ifPresent(decision -> {
+        FleetMap map = calls.map(fleet);
+        Decision.awaited(map).ifPresent(decision -> {
             ProtectionOutcome unchanged = null;
             for (Option option : decision.options()) {
                 if (!option.steps().isEmpty()) {
                     ChangePreview effect = forecast(fleet, new Chosen(decision, option), forecasts.isEmpty());
                     forecasts.add(new Forecast(
-                            slot(decision, option), effect == null ? null : effect.outcome(), effect == null));
+                            slot(map, decision, option), effect == null ? null : effect.outcome(), effect == null));
                     unchanged = unchanged == null && effect != null ? effect.outcomeBefore() : unchanged;
                 }
             }
             if (decision.options().contains(Option.WAIT)) {
-                forecasts.add(new Forecast(slot(decision, Option.WAIT), unchanged, false));
+                forecasts.add(new Forecast(slot(map, decision, Option.WAIT), unchanged, false));
             }
         });
         return new Figures(forecasts);
@@ -95,8 +96,8 @@ class DecisionResource {
                 : effect;
     }
 
-    private static String slot(Decision decision, Option option) {
-        return decision.key() + "/" + option.segment();
+    private static String slot(FleetMap map, Decision decision, Option option) {
+        return decision.key() + "/" + option.segment() + "/" + DecisionTemplates.situationRevision(map);
     }
 
     /// @param alone whether to leave the other products held

@@ -20,8 +20,17 @@ final class DecisionTemplates {
         return Decision.all(map);
     }
 
-    /// Changes when the options' figures should be forecast again.
+    /// Changes when the options' figures should be forecast again. Until then, the old ones are nearly right.
     static int forecastRevision(FleetMap map) {
+        return List.of(
+                        map.at().truncatedTo(ChronoUnit.HOURS),
+                        map.protection(),
+                        map.rollouts().stream().map(RolloutView::state).toList())
+                .hashCode();
+    }
+
+    /// Changes when the options' figures become wrong, so that a page must not show them any longer.
+    static int situationRevision(FleetMap map) {
         List<String> held = Optional.ofNullable(map.census()).stream()
                 .flatMap(census -> census.rings().stream())
                 .flatMap(ring -> ring.tiles().stream())
@@ -29,13 +38,10 @@ final class DecisionTemplates {
                 .map(FleetMap.Tile::machine)
                 .toList();
         return Arrays.asList(
-                        map.at().truncatedTo(ChronoUnit.HOURS),
-                        map.protection(),
                         map.paused(),
                         map.freezes(),
                         map.unapproved(),
                         held,
-                        map.rollouts().stream().map(RolloutView::state).toList(),
                         Decision.awaited(map).stream()
                                 .flatMap(decision -> decision.options().stream().map(decision::digest))
                                 .toList())

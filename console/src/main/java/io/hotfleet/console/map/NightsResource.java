@@ -2,6 +2,7 @@ package io.hotfleet.console.map;
 
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.api.ProtectionTotals;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.domain.fleet.UpdatePlan;
@@ -13,6 +14,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Collection;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /// The part of a fleet's first page that needs a plan, and is therefore not polled: the month's remaining nights, and
@@ -41,6 +44,7 @@ class NightsResource {
 
     /// @param isNextMonth whether nothing is left to do, so that these are the nights of the coming release
     /// @param further the number of nights that are not shown
+    /// @param outOfBand by night, the out-of-band update that it installs
     /// @param installations each server's first one of the month's Windows update
     record MonthNights(
             String fleet,
@@ -48,6 +52,7 @@ class NightsResource {
             boolean isNextMonth,
             List<PatchNight> nights,
             int further,
+            Map<LocalDate, String> outOfBand,
             Collection<UpdatePlan.Entry> installations)
             implements TemplateInstance {}
 
@@ -92,6 +97,11 @@ class NightsResource {
                 !plan.month().isBefore(PatchTuesday.nextMonth(plan.from())),
                 shown,
                 nights.size() - shown.size(),
+                plan.timed().stream()
+                        .filter(entry ->
+                                entry.action() == UpdatePlan.Action.INSTALL && entry.kind() == Release.Kind.OUT_OF_BAND)
+                        .collect(
+                                Collectors.toMap(UpdatePlan.Entry::evening, UpdatePlan.Entry::kb, (first, _) -> first)),
                 installations.values());
     }
 }

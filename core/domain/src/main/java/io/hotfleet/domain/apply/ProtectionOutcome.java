@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param machines how many machines the plan protects
 /// @param protectedBy the local date on which the last of them is done; absent if there are none
 /// @param byLaterUpdate how many of them are protected only by a release that appears after that month's
+/// @param laterUpdateFrom the local date on which the first of those is done; absent if there are none
 /// @param awaitsApproval whether some of that work needs an approval, which the plan assumes
 /// @param unprotected the machines that still lack the fixes at the end of the plan, by cause
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -25,6 +26,7 @@ public record ProtectionOutcome(
         int machines,
         @Nullable LocalDate protectedBy,
         int byLaterUpdate,
+        @Nullable LocalDate laterUpdateFrom,
         boolean awaitsApproval,
         List<UnprotectedMachines> unprotected) {
 

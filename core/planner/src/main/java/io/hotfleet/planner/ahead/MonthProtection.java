@@ -13,6 +13,7 @@ import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.Exposures;
+import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,6 +75,10 @@ record MonthProtection(InMemoryLiveFleet fleet, Map<String, String> installed) {
                 protecting.add(entry);
             }
         }
+        List<LocalDate> byLaterUpdate = protecting.stream()
+                .filter(entry -> entry.kind() == Release.Kind.OUT_OF_BAND || !month.equals(entry.month()))
+                .map(entry -> entry.localEnd().toLocalDate())
+                .toList();
         return new ProtectionOutcome(
                 month,
                 plan.month(),
@@ -84,9 +89,8 @@ record MonthProtection(InMemoryLiveFleet fleet, Map<String, String> installed) {
                         .map(entry -> entry.localEnd().toLocalDate())
                         .max(Comparator.naturalOrder())
                         .orElse(null),
-                (int) protecting.stream()
-                        .filter(entry -> entry.kind() == Release.Kind.OUT_OF_BAND || !month.equals(entry.month()))
-                        .count(),
+                byLaterUpdate.size(),
+                byLaterUpdate.stream().min(Comparator.naturalOrder()).orElse(null),
                 protecting.stream().anyMatch(Entry::awaitsApproval),
                 byCause(List.copyOf(lacking.values()), released));
     }

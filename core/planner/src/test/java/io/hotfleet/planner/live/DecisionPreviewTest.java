@@ -68,6 +68,9 @@ class DecisionPreviewTest extends FleetStory {
 
         assertThat(outcome.restarts()).as("the removal, and old-2").isEqualTo(2);
         assertThat(outcome.byLaterUpdate()).isEqualTo(3);
+        assertThat(outcome.laterUpdateFrom())
+                .as("the Saturday after Patch Tuesday")
+                .isEqualTo("2025-03-15");
         assertThat(outcome.protectedBy()).isAfter("2025-03-11");
     }
 
