@@ -2,6 +2,7 @@ package io.hotfleet.console.map;
 
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.api.ProtectionTotals;
+import io.hotfleet.console.preview.UnaskedPlans;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.ServerState;
@@ -31,9 +32,6 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
 class NightsResource {
-    /// A larger fleet is planned only on request.
-    private static final int MACHINES_MAX = 5_000;
-
     private static final int NIGHTS_SHOWN_MAX = 4;
 
     private final Maps maps;
@@ -73,9 +71,9 @@ class NightsResource {
                                 .map(one -> Arrays.asList(one.state(), one.expedited()))
                                 .toList())
                 .hashCode();
-        return map.machines() > MACHINES_MAX
-                ? Optional.empty()
-                : Optional.of("/fleets/%s/nights#%d".formatted(map.fleet(), revision));
+        return UnaskedPlans.isPlannedUnasked(map)
+                ? Optional.of("/fleets/%s/nights#%d".formatted(map.fleet(), revision))
+                : Optional.empty();
     }
 
     @GET
