@@ -26,11 +26,16 @@ record SuspectedRollouts(List<RolloutView> held, List<RolloutView> soaking, List
     /// The other products of a month whose update has been stopped or undone.
     static SuspectedRollouts beside(RolloutView source, FleetMap map) {
         boolean causesSuspicion = source.wasUndone() || hasHarm(source);
+        List<RolloutView> others = map.rollouts().stream()
+                .filter(other -> other.month().equals(source.month()))
+                .filter(other -> !other.product().equals(source.product()))
+                .toList();
+        // A problem may then name the third product as its cause. Nothing is released, but the option says so.
+        boolean sharesCause = causesSuspicion && others.stream().anyMatch(other -> !other.wasUndone() && hasHarm(other));
         return of(
-                map.rollouts().stream()
-                        .filter(other -> other.month().equals(source.month()))
-                        .filter(other -> !other.product().equals(source.product()))
+                others.stream()
                         .filter(other -> hasTrouble(other)
+                                || sharesCause
                                 || suspicion(other, map)
                                         .map(problem -> isDecided(problem.incident(), source, map))
                                         .orElse(causesSuspicion))

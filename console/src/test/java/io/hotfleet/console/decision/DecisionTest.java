@@ -1,5 +1,7 @@
 package io.hotfleet.console.decision;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -59,11 +61,12 @@ class DecisionTest {
         assertThat(option(Choice.UNDO).left()).map(Option.Left::reason).containsExactly(Reason.OWN_TROUBLE);
     }
 
-    @Test
-    void nothingIsReleasedWhileAThirdProductHasDoneHarm() {
+    @ParameterizedTest
+    @ValueSource(strings = {NEW, THIRD})
+    void nothingIsReleasedWhileAThirdProductHasDoneHarm(String namedCause) {
         crashed(NEW, "KB1");
         crashed(THIRD, "KB2");
-        held(OLD, NEW);
+        held(OLD, namedCause);
 
         assertThat(decision().options()).allSatisfy(option -> {
             assertThat(option.steps()).doesNotContain(RELEASE);
