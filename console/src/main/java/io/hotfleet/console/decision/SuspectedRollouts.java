@@ -31,7 +31,8 @@ record SuspectedRollouts(List<RolloutView> held, List<RolloutView> soaking, List
                 .filter(other -> !other.product().equals(source.product()))
                 .toList();
         // A problem may then name the third product as its cause. Nothing is released, but the option says so.
-        boolean sharesCause = causesSuspicion && others.stream().anyMatch(other -> !other.wasUndone() && hasHarm(other));
+        boolean sharesCause =
+                causesSuspicion && others.stream().anyMatch(other -> !other.wasUndone() && hasHarm(other));
         return of(
                 others.stream()
                         .filter(other -> hasTrouble(other)

@@ -1,7 +1,5 @@
 package io.hotfleet.console.decision;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,6 +15,8 @@ import io.hotfleet.domain.fleet.FleetProblem;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which decision a map awaits, and what each option does. `DecisionInBrowserTest` carries them out.
 class DecisionTest {

@@ -1,6 +1,7 @@
 package io.hotfleet.system.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -95,10 +96,18 @@ final class Responses {
             for (int i = 0; i < recorded.size(); i++) {
                 changes.addAll(changed(path + "[]", recorded.path(i), today.path(i), ignored, growing));
             }
-        } else if (!equal(recorded, today)) {
+        } else if (!equal(recorded, today) && !isLaterDelivery(path, recorded, today)) {
             changes.add("%s was %s, is %s".formatted(path, recorded, today.isMissingNode() ? "absent" : today));
         }
         return changes;
+    }
+
+    /// Once a recording is some days old, a reminder of its problems is due as soon as the service starts.
+    private static boolean isLaterDelivery(String path, JsonNode recorded, JsonNode today) {
+        return path.endsWith("/lastDelivered")
+                && recorded.isTextual()
+                && today.isTextual()
+                && Instant.parse(today.asText()).isAfter(Instant.parse(recorded.asText()));
     }
 
     private static boolean equal(JsonNode recorded, JsonNode today) {
