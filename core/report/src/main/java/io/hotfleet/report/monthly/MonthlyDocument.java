@@ -46,8 +46,19 @@ public final class MonthlyDocument {
     public record Part(String title, String caption, List<Cell> titles, List<List<Cell>> rows) {}
 
     /// @param time set if the text is one, so that a browser can show it in its own zone
+    /// @param servers set if the text names some, so that a page can link to them
     public record Cell(
-            String text, boolean figure, @Nullable Instant time) {}
+            String text,
+            boolean figure,
+            @Nullable Instant time,
+            @Nullable Names servers) {}
+
+    /// @param more whether further servers are left out
+    public record Names(List<String> names, boolean more) {
+        String text() {
+            return String.join(", ", names) + (more ? ", …" : "");
+        }
+    }
 
     /// @param pageRowsMax of each table in HTML
     public static Document of(MonthlyReport report, Language language, ZoneId zone, int pageRowsMax) {
@@ -95,7 +106,8 @@ public final class MonthlyDocument {
                 .mapToObj(index -> new Cell(
                         summary.text(row.get(index)),
                         table.columns().get(index).align() == Section.Align.RIGHT,
-                        row.get(index) instanceof Instant time ? time : null))
+                        row.get(index) instanceof Instant time ? time : null,
+                        row.get(index) instanceof Names names ? names : null))
                 .toList();
         return new Part(
                 table.title(),
@@ -211,8 +223,11 @@ public final class MonthlyDocument {
                         .map(column -> column.align() == Section.Align.WRAPPED ? 34 : 20)
                         .toList(),
                 table.rows().stream().map(row -> row.stream()
-                        .map(cell ->
-                                cell instanceof Instant time ? LocalDateTime.ofInstant(time, summary.zone()) : cell)
+                        .map(cell -> switch (cell) {
+                            case Instant time -> LocalDateTime.ofInstant(time, summary.zone());
+                            case Names names -> names.text();
+                            default -> cell;
+                        })
                         .toList()));
     }
 }

@@ -80,6 +80,9 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                 sentences,
                 tr("Servers whose CVEs are unknown, because their update is unknown or its CVEs were not imported"),
                 one -> one.cvesClosed() == null);
+        if (report.closed() && count(one -> one.cvesClosed() == null) > 0) {
+            sentences.add(tr("A final report does not change, so CVEs that are imported later are not added."));
+        }
         note(
                 sentences,
                 tr("Servers whose open CVEs are not counted, because the catalogue lacks their update"),
@@ -143,16 +146,7 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                         tr("Restarts saved"),
                         report.restartsSaved() == null ? tr("unknown") : Words.count(report.restartsSaved()),
                         ""),
-                new Tile(
-                        tr("CVEs closed"),
-                        unknown ? tr("unknown") : Words.count(closed.size()),
-                        report.cves().isEmpty()
-                                ? ""
-                                : tr(
-                                        "open on some servers: %s",
-                                        Words.count(report.cves().stream()
-                                                .filter(cve -> cve.open() > 0)
-                                                .count()))),
+                new Tile(tr("CVEs closed"), unknown ? tr("unknown") : Words.count(closed.size()), aboutCves(unknown)),
                 new Tile(
                         tr("Exceptions"),
                         Words.count((long) report.exceptions().size() + report.exceptionsOmitted()),
@@ -161,6 +155,15 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                                 Words.count(report.exceptions().stream()
                                         .filter(one -> one.ended() == null)
                                         .count()))));
+    }
+
+    private String aboutCves(boolean unknown) {
+        if (report.cves().isEmpty()) {
+            return unknown ? tr("CVEs not imported, or updates unknown") : "";
+        }
+        return tr(
+                "open on some servers: %s",
+                Words.count(report.cves().stream().filter(cve -> cve.open() > 0).count()));
     }
 
     private static boolean had(MonthlyMachine machine, MonthlyReport.MonthlyEventKind kind) {
@@ -177,6 +180,7 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
             case Instant at -> time(at);
             case Double days -> Words.decimal(BigDecimal.valueOf(days));
             case Integer number -> Words.count(number);
+            case MonthlyDocument.Names names -> names.text();
             default -> cell.toString();
         };
     }

@@ -10,10 +10,11 @@ import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.PageText;
+import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.StatusText;
+import io.hotfleet.report.monthly.MonthlyDocument.Names;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyCve;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMachine;
-import io.hotfleet.report.monthly.MonthlyReport.MonthlyMissing;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecord;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecordKind;
 import io.hotfleet.report.section.Section;
@@ -36,7 +37,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// One table of a monthly report. A cell is a text, a number or an [Instant], which each format writes in its own way.
+/// One table of a monthly report. A cell is a text, a number, [Names] or an [Instant], which each format writes in its
+/// own way.
 @NullMarked
 record MonthlyTable(String id, String title, List<Column> columns, List<List<Object>> rows) {
     private static final int NAMES_MAX = 20;
@@ -103,8 +105,13 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                         .map(same -> row(
                                 label.apply(same.getFirst()),
                                 same.size(),
-                                first(NAMES_MAX, ", ", same.stream().map(MonthlyMachine::name)),
-                                first(REASONS_MAX, "; ", same.stream().map(reason))))
+                                new Names(
+                                        same.stream()
+                                                .limit(NAMES_MAX)
+                                                .map(MonthlyMachine::name)
+                                                .toList(),
+                                        same.size() > NAMES_MAX),
+                                firstReasons(same.stream().map(reason))))
                         .toList());
     }
 
@@ -118,10 +125,15 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
         return cause(machine).label().words().text(Language.locale(), ZoneOffset.UTC);
     }
 
-    private static String first(int limit, String separator, Stream<String> texts) {
-        List<String> all = texts.distinct().toList();
-        return String.join(separator, all.subList(0, Math.min(limit, all.size())))
-                + (all.size() > limit ? separator + "…" : "");
+    private static String firstReasons(Stream<String> reasons) {
+        List<String> all = reasons.distinct().toList();
+        return String.join("; ", all.subList(0, Math.min(REASONS_MAX, all.size())))
+                + (all.size() > REASONS_MAX ? "; …" : "");
+    }
+
+    /// A server that was removed from the fleet has no page.
+    private static Object serverCell(MonthlyMachine machine) {
+        return machine.left() == null ? new Names(List.of(machine.name()), false) : machine.name();
     }
 
     static MonthlyTable approvals(MonthlyReport report) {
@@ -159,12 +171,25 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                                     index + 1,
                                     name(one),
                                     by(one),
-                                    one.text(),
+                                    whatHappened(one),
                                     one.since(),
                                     one.until() == null ? tr("open-ended") : one.until(),
                                     one.ended() == null ? tr("still in effect") : one.ended());
                         })
                         .toList());
+    }
+
+    /// A record keeps a rollout's reason as the API gave it at the time: in the present tense, and with advice.
+    private static @Nullable String whatHappened(MonthlyRecord one) {
+        boolean quotesRollout = one.kind() == MonthlyRecordKind.ROLLOUT_STOPPED
+                || (one.kind() == MonthlyRecordKind.ACCEPTED && one.machine() == null);
+        if (one.text() == null || !quotesRollout) {
+            return one.text();
+        }
+        return one.text()
+                .replace(RolloutReason.RESUME_TO_CONTINUE.of("").toString(), "")
+                .replace(RolloutReason.ACCEPT_TO_CONTINUE.of("").toString(), "")
+                .replace("the update is held back", "the update had been held back");
     }
 
     private static String stateOf(MonthlyMachine machine) {
@@ -203,7 +228,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                 machines.stream()
                         .sorted(WORST_FIRST)
                         .map(one -> row(
-                                one.name(),
+                                serverCell(one),
                                 TableFindings.label(one.patchGroup(), one.ring()),
                                 reader == Reader.CONSOLE ? stateOf(one) : resultOf(one),
                                 one.kb(),
@@ -212,7 +237,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                                 orUnknown(one.exposure().otherDays()),
                                 one.restarts(),
                                 orUnknown(one.cvesClosed()),
-                                missing(one.missing()),
+                                MissingUpdates.of(one, report).inWords(),
                                 notes(one, report.month(), firstMonth, reader == Reader.AUDITOR)))
                         .toList());
     }
@@ -235,7 +260,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                                         || !event.at().equals(one.exposure().patchedAt())
                                         || !Objects.equals(event.kb(), one.kb()))
                                 .map(event -> row(
-                                        one.name(),
+                                        serverCell(one),
                                         event.at(),
                                         switch (event.kind()) {
                                             case INSTALLED -> tr("installed");
@@ -333,19 +358,6 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
             case ROLLOUT_ABORTED -> tr("Rollout aborted");
             case ROLLOUT_UNDONE -> tr("Rollout undone");
         };
-    }
-
-    private static String missing(MonthlyMissing missing) {
-        return Stream.of(
-                        Stream.of(
-                                missing.since() != null && missing.windows().isEmpty()
-                                        ? tr("an update that the catalogue lacks")
-                                        : String.join(tr(" or "), missing.windows())),
-                        missing.outOfBand().stream().map(kb -> tr("%s (out of band)", kb)),
-                        missing.others().stream())
-                .flatMap(Function.identity())
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining(", "));
     }
 
     private static String notes(MonthlyMachine one, YearMonth month, boolean firstMonth, boolean namesCause) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.message.HoldText;
+import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.report.Format;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyEvent;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyEventKind;
@@ -24,6 +25,7 @@ import java.time.LocalDateTime;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.Test;
@@ -181,9 +183,91 @@ class MonthlyDocumentTest {
                 new ReadableWorkbook(new ByteArrayInputStream(render(Format.XLSX, Language.EN)))) {
             Row row = workbook.findSheet("Servers").orElseThrow().read().get(2);
 
+            assertThat(row.getCellText(0)).isEqualTo("app-1");
             assertThat(row.getCellAsDate(4)).contains(LocalDateTime.parse("2026-11-14T22:04"));
             assertThat(row.getCellAsNumber(5)).contains(new BigDecimal("4.1"));
         }
+    }
+
+    @Test
+    void unknownCvesAreExplainedBesideTheFigure() {
+        assertThat(text(Format.TEXT, Language.EN).replaceAll("\\s+", " "))
+                .contains(
+                        "CVEs closed: unknown (CVEs not imported, or updates unknown).",
+                        "CVEs that are imported later are not added.");
+    }
+
+    @Test
+    void aBlockedUpdateIsMissingOnlyIfNoOtherCanReplaceIt() {
+        MonthlyMissing both =
+                new MonthlyMissing(List.of("KB1", "KB2"), REPORT.month(), List.of(), List.of("KB3"), true);
+
+        assertThat(new MissingUpdates(both, Set.of()).inWords()).isEqualTo("KB1 or KB2, KB3");
+        assertThat(new MissingUpdates(both, Set.of("KB1")).inWords()).isEqualTo("KB2, KB3");
+        assertThat(new MissingUpdates(both, Set.of("KB1", "KB2", "KB3")).inWords())
+                .isEqualTo("KB1 (blocked) or KB2 (blocked), KB3 (blocked)");
+    }
+
+    @Test
+    void onlyABlockThatLastedToTheEndCounts() {
+        MonthlyMachine server = REPORT.machines().getLast();
+
+        assertThat(MissingUpdates.of(server, with(MonthlyRecordKind.BLOCK, "faulty", null))
+                        .inWords())
+                .isEqualTo("KB5131080 (blocked), KB5000001");
+        assertThat(MissingUpdates.of(server, with(MonthlyRecordKind.BLOCK, "faulty", AT))
+                        .inWords())
+                .isEqualTo("KB5131080, KB5000001");
+    }
+
+    @Test
+    void anExceptionSaysWhatHappenedAndGivesNoAdvice() {
+        String held = "tested; "
+                + RolloutReason.RESUME_TO_CONTINUE.of(RolloutReason.SUSPECTED_UNTIL_RESUMED.of("pilot", "a crash"));
+        String stopped = RolloutReason.ACCEPT_TO_CONTINUE.of("a crash").toString();
+
+        assertThat(reason(with(MonthlyRecordKind.ACCEPTED, held, AT)))
+                .startsWith("tested; the update had been held back, because")
+                .endsWith(": a crash");
+        assertThat(reason(with(MonthlyRecordKind.ROLLOUT_STOPPED, stopped, AT))).isEqualTo("a crash");
+        assertThat(reason(with(MonthlyRecordKind.HOLD, held, AT))).isEqualTo(held);
+    }
+
+    @Test
+    void theConsoleCanLinkEachServer() {
+        MonthlyDocument.View view = MonthlyDocument.view(REPORT, REPORT.machines(), Language.EN, ZoneId.of("UTC"));
+        MonthlyDocument.Names sql = new MonthlyDocument.Names(List.of("sql-1"), false);
+
+        assertThat(view.unprotected().rows().getFirst().get(2).servers()).isEqualTo(sql);
+        assertThat(view.parts())
+                .filteredOn(part -> part.rows().stream()
+                        .anyMatch(row -> sql.equals(row.getFirst().servers())))
+                .extracting(MonthlyDocument.Part::title)
+                .containsExactly("Servers", "Other events");
+    }
+
+    private static String reason(MonthlyReport report) {
+        return MonthlyTable.exceptions(report).rows().getFirst().get(3).toString();
+    }
+
+    private static MonthlyReport with(MonthlyRecordKind kind, String text, Instant ended) {
+        MonthlyRecord exception =
+                new MonthlyRecord(kind, "KB5131080", null, null, null, null, "dba", text, FROM, null, ended, null);
+        return new MonthlyReport(
+                "contoso",
+                REPORT.month(),
+                FROM,
+                TO,
+                true,
+                TO,
+                false,
+                null,
+                REPORT.machines(),
+                List.of(),
+                List.of(exception),
+                0,
+                List.of(),
+                1);
     }
 
     private static String text(Format format, Language language) {
