@@ -59,10 +59,12 @@ class RolloutResource {
         this.rollouts = rollouts;
     }
 
+    /// @param unitsOmitted those of this page that take no part in the rollout
     record RolloutPage(
             String fleet,
             RolloutView rollout,
             Page<UnitView> units,
+            int unitsOmitted,
             Page<RolloutFailure> failures,
             Page<Concern> concerns,
             Set<String> blocked,
@@ -111,10 +113,14 @@ class RolloutResource {
                 .filter(one -> one.rollout().equals(now.id()))
                 .findAny()
                 .orElse(null);
+        Page<UnitView> units = rollouts.units(fleet, rollout, after);
+        List<UnitView> listed =
+                units.items().stream().filter(RolloutResource::takesPart).toList();
         return new RolloutPage(
                 fleet,
                 now,
-                rollouts.units(fleet, rollout, after),
+                new Page<>(listed, units.next()),
+                units.items().size() - listed.size(),
                 failures,
                 concerns,
                 blocked,
@@ -124,6 +130,14 @@ class RolloutResource {
                 approval,
                 // The rollout notices an approval only in its next round.
                 approval != null && now.waitsFor(WaitCode.APPROVAL));
+    }
+
+    /// The service lists every unit of the product, also for an update that only a few machines need.
+    static boolean takesPart(UnitView unit) {
+        return unit.machines() > 0
+                || unit.installing() != null
+                || unit.heldCode() != null
+                || !unit.incidents().isEmpty();
     }
 
     @GET

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.message.CheckText;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.MessageCode;
@@ -98,6 +99,17 @@ class PlainSentencesTest {
                         .doesNotContainPattern("(?<!<pre><code>|<code class=\"typed\">|#command ')\\bhotfleet [a-z]");
             }
         }
+    }
+
+    @Test
+    void aVerdictNamesNoGate() {
+        Message verdict = CheckText.GATE_FAILS.of("web-1", "it is off the track", "BASELINE");
+
+        assertThat(MessageHtml.inWords(verdict, Locale.ENGLISH).getValue())
+                .isEqualTo("web-1 cannot be hotpatched: it is off the track.");
+        assertThat(verdict.toString()).as("for the command and REST").contains("(gate BASELINE)");
+        assertThat(Stream.of(CheckText.values()).map(code -> sentence(code, Locale.ENGLISH)))
+                .noneMatch(Pattern.compile("\\bgates?\\b").asPredicate());
     }
 
     @Test

@@ -5,8 +5,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The console's wording of messages that name a command, an option or a field of the fleet file. `PAGE_X` replaces the
-/// code `X`, and takes the same arguments. A command that the console has no button for is shown after the sentence.
+/// The console's wording of messages that name a command, an option, a gate or a field of the fleet file. `PAGE_X`
+/// replaces the code `X`, and takes the same arguments. A command that the console has no button for is shown after the
+/// sentence.
 @NullMarked
 public enum PageText implements MessageCode {
     PAGE_FILE_SKIPPED("{0} (the file is skipped)", "{0} (die Datei wird übersprungen)"),
@@ -26,9 +27,25 @@ public enum PageText implements MessageCode {
             "{0} You can answer when you upload the table.",
             "{0} Sie können antworten, wenn Sie die Tabelle hochladen."),
     PAGE_WITHOUT_OPTION("{0}{2}", "{0}{2}"),
+    PAGE_ELIGIBLE(
+            "{0} can be hotpatched: it meets all requirements.",
+            "{0} ist hotpatchfähig: Alle Voraussetzungen sind erfüllt."),
+    PAGE_ELIGIBLE_IF_ON_TRACK(
+            "{0} can be hotpatched: it meets all requirements. Its installed update is not specified, and is assumed to be on the hotpatch track.",
+            "{0} ist hotpatchfähig: Alle Voraussetzungen sind erfüllt. Das installierte Update ist nicht angegeben; es wird angenommen, dass es zum Hotpatch-Zyklus gehört."),
+    PAGE_GATE_UNKNOWN(
+            "It is unknown whether {0} can be hotpatched: {1}.", "Ob {0} hotpatchfähig ist, ist unbekannt: {1}."),
+    PAGE_GATE_FAILS("{0} cannot be hotpatched: {1}.", "{0} ist nicht hotpatchfähig: {1}."),
+    PAGE_GATE_FAILS_WITH_VALUES(
+            "{0} cannot be hotpatched: {1} (found: {3}; required: {4}).",
+            "{0} ist nicht hotpatchfähig: {1} (gefunden: {3}; erforderlich: {4})."),
+    PAGE_CUMULATIVE_ONLY(
+            "{0} cannot be hotpatched, because its version of Windows has no hotpatches. It gets the cumulative update each month, with a restart.",
+            "{0} ist nicht hotpatchfähig, weil es für diese Windows-Version keine Hotpatches gibt. Der Computer erhält jeden Monat das kumulative Update mit einem Neustart."),
+    PAGE_OTHER_GATES("Further requirements are open.", "Weitere Voraussetzungen sind offen."),
     PAGE_OWN_RINGS_COST(
-            "With a ring for each group, each would wait for those before it, also after a delay. Servers that would miss their first window for that: {1} next month, and possibly more later. Servers that could lose an update: {2} instead of {3}.",
-            "Mit einem Ring für jede Gruppe würde jede auf die vorherigen warten, auch nach einer Verzögerung. Server, die dadurch ihr erstes Wartungsfenster verpassen würden: {1} im nächsten Monat, später möglicherweise mehr. Server, die ein Update verlieren könnten: {2} statt {3}."),
+            "Hotfleet also tried a ring for each group, where each waits for those before it. Servers that would then miss their first window: {1} next month, and possibly more later. Servers that could miss an update altogether: {2} with those rings, {3} with the proposed ones.",
+            "Hotfleet hat auch einen Ring für jede Gruppe geprüft, bei dem jede auf die vorherigen wartet. Server, die dann ihr erstes Wartungsfenster verpassen würden: {1} im nächsten Monat, später möglicherweise mehr. Server, die ein Update ganz verpassen könnten: {2} mit diesen Ringen, {3} mit den vorgeschlagenen."),
     PAGE_OWN_RINGS_DELAY(
             "A ring for each group costs servers their first window. To keep the windows, go back to the suggested order, and let groups share a ring.",
             "Ein Ring für jede Gruppe kostet Server ihr erstes Wartungsfenster. Um die Wartungsfenster einzuhalten, kehren Sie zur vorgeschlagenen Reihenfolge zurück, und lassen Sie Gruppen einen Ring teilen."),
