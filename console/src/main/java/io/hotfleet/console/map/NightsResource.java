@@ -1,5 +1,6 @@
 package io.hotfleet.console.map;
 
+import java.util.TreeMap;
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.api.ProtectionTotals;
 import io.hotfleet.console.preview.UnaskedPlans;
@@ -42,7 +43,7 @@ class NightsResource {
 
     /// @param isNextMonth whether nothing is left to do, so that these are the nights of the coming release
     /// @param further the number of nights that are not shown
-    /// @param outOfBand by night, the out-of-band update that it installs
+    /// @param outOfBand the first night of each out-of-band update, which would otherwise be unexplained
     /// @param installations each server's first one of the month's Windows update
     record MonthNights(
             String fleet,
@@ -50,7 +51,7 @@ class NightsResource {
             boolean isNextMonth,
             List<PatchNight> nights,
             int further,
-            Map<LocalDate, String> outOfBand,
+            Map<String, LocalDate> outOfBand,
             Collection<UpdatePlan.Entry> installations)
             implements TemplateInstance {}
 
@@ -99,7 +100,7 @@ class NightsResource {
                         .filter(entry ->
                                 entry.action() == UpdatePlan.Action.INSTALL && entry.kind() == Release.Kind.OUT_OF_BAND)
                         .collect(
-                                Collectors.toMap(UpdatePlan.Entry::evening, UpdatePlan.Entry::kb, (first, _) -> first)),
+                                Collectors.toMap(UpdatePlan.Entry::kb, UpdatePlan.Entry::evening, (first, _) -> first, TreeMap::new)),
                 installations.values());
     }
 }

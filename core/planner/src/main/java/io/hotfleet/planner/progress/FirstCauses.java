@@ -84,11 +84,12 @@ final class FirstCauses {
         };
     }
 
+    /// The undo was a decision to wait, although the cumulative update can still be chosen.
     private Optional<FirstCause> afterUndo(UnitReader.Facts unit, Member member, Exposure exposure) {
         String undone = Objects.requireNonNull(exposure.rollout());
         return CumulativeOffer.to(reader, unit.snapshot().node(member.number()), member)
-                .flatMap(offer ->
-                        FirstCause.decision(StatusText.AWAITS_CHOICE_AFTER_UNDO.of(offer.kb(), undone), undone))
+                .map(offer -> StatusText.AWAITS_CHOICE_AFTER_UNDO.of(offer.kb(), undone))
+                .map(reason -> new FirstCause(StatusCause.LATER_UPDATE, reason, undone))
                 .or(() -> FirstCause.of(StatusCause.LATER_UPDATE, StatusText.AWAITS_UPDATE_AFTER_UNDO.of(undone)));
     }
 

@@ -65,6 +65,7 @@ class ServerStatesTest extends FleetStory {
         work();
         assertThat(states()).containsOnly("WAITING");
         assertThat(of("test-1").harm()).isNull();
+        assertThat(of("late-1").cause()).isEqualTo("LATER_UPDATE");
         assertThat(reason("late-1")).startsWith("waits for you to choose the cumulative update " + CUMULATIVE);
     }
 
