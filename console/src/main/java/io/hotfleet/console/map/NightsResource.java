@@ -1,6 +1,5 @@
 package io.hotfleet.console.map;
 
-import java.util.TreeMap;
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.api.ProtectionTotals;
 import io.hotfleet.console.preview.UnaskedPlans;
@@ -24,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
@@ -99,8 +99,8 @@ class NightsResource {
                 plan.timed().stream()
                         .filter(entry ->
                                 entry.action() == UpdatePlan.Action.INSTALL && entry.kind() == Release.Kind.OUT_OF_BAND)
-                        .collect(
-                                Collectors.toMap(UpdatePlan.Entry::kb, UpdatePlan.Entry::evening, (first, _) -> first, TreeMap::new)),
+                        .collect(Collectors.toMap(
+                                UpdatePlan.Entry::kb, UpdatePlan.Entry::evening, (first, _) -> first, TreeMap::new)),
                 installations.values());
     }
 }
