@@ -142,7 +142,7 @@ class DecisionInBrowserTest {
     private void checkViewer(Visitor visitor) {
         try (Page viewer = visitor.signedIn("viewer", new NewContextOptions().setLocale("de-DE"))) {
             viewer.navigate(FIRST_PAGE);
-            viewer.locator("#decision :text('weitere für')").first().waitFor();
+            viewer.locator("#decision :text('für das Update im')").first().waitFor();
 
             assertThat(viewer.innerText("#decision")).contains("November 2026 ist gestoppt", "Nur ein Operator");
             assertThat(viewer.locator("#decision .button").count()).isZero();

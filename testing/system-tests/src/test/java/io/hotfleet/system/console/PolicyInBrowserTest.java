@@ -67,7 +67,8 @@ class PolicyInBrowserTest {
         press(page, "Save");
 
         // undoing needs a limit
-        assertThat(page.innerText("[role=alert]:visible")).contains("Nothing was saved", "failureGate");
+        assertThat(page.innerText("[role=alert]:visible"))
+                .contains("Nothing was saved", "Check this field: Failure limit");
         assertThat(page.getByLabel("Ring 2: Name").inputValue()).isEqualTo("pilot");
         visitor.complaints().removeIf(complaint -> complaint.contains("400"));
         page.fill("[name=failuresMax]", "0");
