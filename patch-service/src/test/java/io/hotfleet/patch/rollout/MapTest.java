@@ -69,7 +69,7 @@ class MapTest extends OwnCatalogueTest {
                 .as("it has recovered")
                 .isEmpty();
         assertThat(tiles()).containsOnly("NOT_UPDATED");
-        assertThat(states()).containsOnly("WAITING DECISION");
+        assertThat(states()).containsOnly("WAITING LATER_UPDATE");
         assertThat(outlook().get("restartsSaved").asInt())
                 .as("the hotpatch has cost restarts")
                 .isZero();

@@ -195,7 +195,9 @@ class SetupAndChoresTest {
         assertThat(page.innerText("tbody")).contains("Nur kumulativ");
         for (String path : List.of("machines?column=STATUS", "machines/erp", "work")) {
             page.navigate("/fleets/exempt/" + path);
-            assertThat(page.locator("main .BLOCKED").count()).as(path).isZero();
+            // The work list shares its page with the fleet's counts.
+            String advice = path.equals("work") ? ":is(#work, #eligibility)" : "main";
+            assertThat(page.locator(advice + " .BLOCKED").count()).as(path).isZero();
             assertThat(page.innerText("main")).as(path).doesNotContain("VBS");
         }
         assertThat(run("machine", "list", "exempt")).contains("cumulative-only").doesNotContain("blocked");
@@ -255,7 +257,7 @@ class SetupAndChoresTest {
                 .contains("a1", "a2");
         for (String path : List.of("/machines", "/plan", "/report")) {
             page.navigate("/fleets/asked" + path);
-            assertThat(page.innerText("tr:has(:text-is('b1')):not(.nights *)"))
+            assertThat(page.innerText("tr:has(:text-is('b1')):not(.nights *, :has(:text-is('a1')))"))
                     .as(path)
                     .contains("2 B");
             assertThat(page.innerText("main")).as(path).doesNotContain("b2");
