@@ -30,6 +30,9 @@ final class MessageHtml {
     private static final Pattern ID = Pattern.compile(
             "(?:(\\d{4}-(?:0[1-9]|1[0-2]))-)?(windows-(?:server-\\d{4}(?:-azure-edition)?|11-\\d\\dh\\d))(?:-(KB\\d+))?");
 
+    /// A month by itself, and not as the beginning of a date or an id.
+    private static final Pattern MONTH = Pattern.compile("(?<![\\w-])20\\d\\d-(?:0[1-9]|1[0-2])(?![\\w-])");
+
     private MessageHtml() {}
 
     /// Spells out the ids of products and rollouts.
@@ -42,6 +45,13 @@ final class MessageHtml {
 
     static RawString inPlainWords(Message message, @TemplateAttribute("locale") Object locale) {
         return new RawString(withoutIds(sentence(message, locale), locale) + commands(message));
+    }
+
+    /// A line of a preview. Its message has months such as `2026-11`, which programs read.
+    static RawString asEffect(Message message, @TemplateAttribute("locale") Object locale) {
+        String text = MONTH.matcher(withoutIds(sentence(message, locale), locale))
+                .replaceAll(month -> Formats.inWords(YearMonth.parse(month.group()), locale));
+        return new RawString(text + commands(message));
     }
 
     static RawString inWords(Message message, @TemplateAttribute("locale") Object locale) {

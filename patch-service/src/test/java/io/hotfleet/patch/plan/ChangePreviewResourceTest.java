@@ -60,7 +60,7 @@ class ChangePreviewResourceTest {
 
         assertThat(preview.at("/summary/0/text").asText())
                 .isEqualTo(
-                        "Updates of January 2025, with a restart: 2 machines move from Sat 18 Jan 2025 to Fri 17 Jan 2025 (c-1, c-2)");
+                        "Updates of 2025-01, with a restart: 2 machines move from Sat 18 Jan 2025 to Fri 17 Jan 2025 (c-1, c-2)");
         assertThat(Api.get(fleet + "/plan").get("machines")).isEqualTo(plan);
         assertThat(preview(
                         "{'action': 'EDIT_MACHINES', 'edit': {'machines': ['c-1'], 'window': %s}}".formatted(FRIDAY)))
@@ -132,7 +132,7 @@ class ChangePreviewResourceTest {
                 .at("/review/effect");
 
         assertThat(effect.get("summary").findValuesAsText("text"))
-                .anyMatch(line -> line.startsWith("Updates of February 2025: 1 machine keeps its night"))
+                .anyMatch(line -> line.startsWith("Updates of 2025-02: 1 machine keeps its night"))
                 .noneMatch(line -> line.contains("no longer planned"));
     }
 

@@ -24,6 +24,7 @@ import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveState;
 import io.hotfleet.planner.topology.Topology;
 import java.nio.charset.StandardCharsets;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -174,7 +175,7 @@ public final class CumulativeSteering {
                 && Cadence.planned(month.product(), month.month().plusMonths(lost + 1L)) == Release.Kind.HOTPATCH) {
             lost++;
         }
-        Message baseline = MonthName.of(month.month().plusMonths(lost + 1L));
+        YearMonth baseline = month.month().plusMonths(lost + 1L);
         all.add(
                 lost == 0
                         ? ExposureText.CUMULATIVE_LOSES_NO_MONTH.of(baseline)

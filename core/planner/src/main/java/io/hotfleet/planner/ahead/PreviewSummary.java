@@ -7,7 +7,6 @@ import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.TimeText;
-import io.hotfleet.planner.action.MonthName;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -35,8 +34,7 @@ final class PreviewSummary {
         if (moves.size() > MOVES_MAX) {
             lines.add(ChangeText.EFFECT_MORE_MOVES.of(moves.size() - MOVES_MAX));
         } else if (moves.isEmpty()) {
-            lines.add(ChangeText.EFFECT_NO_MOVES.of(
-                    MonthName.of(difference.after().month())));
+            lines.add(ChangeText.EFFECT_NO_MOVES.of(difference.after().month()));
         }
         difference.newlyLate().entrySet().stream()
                 .limit(REASONS_MAX)
@@ -116,7 +114,7 @@ final class PreviewSummary {
     private static Message work(Move move) {
         Message kbs = ChangeWords.names(move.kbs());
         return switch (move.action()) {
-            case INSTALL -> move.month() == null ? kbs : ChangeText.EFFECT_UPDATES.of(MonthName.of(move.month()));
+            case INSTALL -> move.month() == null ? kbs : ChangeText.EFFECT_UPDATES.of(move.month());
             case UNINSTALL -> ChangeText.EFFECT_REMOVAL.of(kbs);
             case RESTART, NONE -> ChangeText.EFFECT_FIXES.of();
         };

@@ -48,9 +48,9 @@ class ChangePreviewTest extends FleetStory {
 
         assertThat(words(preview(edit(RINGS, FRIDAY)).summary()))
                 .startsWith(
-                        "Updates of February 2025: 1 machine moves from Sat 15 Feb 2025 to Fri 21 Feb 2025 (%s)"
+                        "Updates of 2025-02: 1 machine moves from Sat 15 Feb 2025 to Fri 21 Feb 2025 (%s)"
                                 .formatted(broad),
-                        "Updates of March 2025: 1 machine moves from Sat 15 Mar 2025 to Fri 21 Mar 2025 (%s)"
+                        "Updates of 2025-03: 1 machine moves from Sat 15 Mar 2025 to Fri 21 Mar 2025 (%s)"
                                 .formatted(broad),
                         "No machine restarts within a day",
                         "The last planned machine is done at 21 Mar 2025, 22:02 UTC, instead of 16 Mar 2025, 00:04 UTC");
@@ -95,7 +95,7 @@ class ChangePreviewTest extends FleetStory {
 
         assertThat(words(preview(new FleetChange.ResumeFleet(false)).summary()))
                 .contains(
-                        "Updates of January 2025, with a restart: 1 machine is now planned for Wed 15 Jan 2025 (s-1)",
+                        "Updates of 2025-01, with a restart: 1 machine is now planned for Wed 15 Jan 2025 (s-1)",
                         "1 machine restarts within a day (s-1)");
         ChangePreview edited = preview(edit(GATE));
         assertThat(edited.moves()).isEmpty();

@@ -110,8 +110,8 @@ class DecisionPreviewTest extends FleetStory {
                 .toList();
 
         assertThat(lines)
-                .anyMatch(line -> line.startsWith("Updates of March 2025, with a restart: "))
-                .noneMatch(line -> line.startsWith("Updates of March 2025: "))
+                .anyMatch(line -> line.startsWith("Updates of 2025-03, with a restart: "))
+                .noneMatch(line -> line.startsWith("Updates of 2025-03: "))
                 .noneMatch(line -> line.contains("no longer planned"));
     }
 
