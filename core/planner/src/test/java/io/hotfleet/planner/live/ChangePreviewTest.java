@@ -65,7 +65,7 @@ class ChangePreviewTest extends FleetStory {
 
         assertThat(words(preview(edit(RINGS, FRIDAY)).summary()))
                 .startsWith(
-                        "No machine gets another time or another update, up to the releases of March 2025",
+                        "No machine gets another time or another update, up to the releases of 2025-03",
                         "1 machine keeps its own window, which takes precedence over that of the ring (%s)"
                                 .formatted(ring(1).getFirst()));
         assertThat(words(preview(edit(RINGS, SATURDAY)).summary())).contains("The fleet already has these settings");

@@ -44,7 +44,7 @@ class CumulativeInsteadTest extends FleetStory {
                 .extracting(FleetProblem.Text::text)
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("3 machines restart"),
-                        line -> assertThat(line).contains("April 2025", "1 more monthly update"),
+                        line -> assertThat(line).contains("2025-04", "1 more monthly update"),
                         line -> assertThat(line).endsWith("may have the same fault"));
 
         choose();
