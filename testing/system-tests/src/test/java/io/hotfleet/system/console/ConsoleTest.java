@@ -284,7 +284,6 @@ class ConsoleTest {
         "/fleets/looked-at/machines?status=BLOCKED, VBS_NOT_RUNNING",
         "/fleets/looked-at/summary, ENABLE_VBS",
         "/fleets/looked-at/costs?year=2025, 2025-12",
-        "/fleets/steered/rollouts, 2025-01-windows-server-2025",
         "/fleets/steered/rollouts/2025-01-windows-server-2025, sql",
         "/fleets/steered/services, sql-1 sql-2 sql-3"
     })
@@ -292,6 +291,13 @@ class ConsoleTest {
         page.navigate(address);
 
         assertThat(Visitor.download(page, "Download CSV")).contains(value);
+    }
+
+    @Test
+    void theRolloutsAreDownloadedFromTheirFormerAddress() {
+        page.navigate("/fleets/steered/rollouts");
+
+        assertThat(Visitor.download(page, "Export all rollouts as CSV")).contains("2025-01-windows-server-2025");
     }
 
     @ParameterizedTest
