@@ -56,13 +56,16 @@ final class DeclarationMerge {
     private final Instant now;
     private final Changes changes = new Changes();
     private final Map<String, Status> statuses = new TreeMap<>();
+    private final Map<String, String> domains = new TreeMap<>();
     private final Map<Facts, Status> verdicts = new HashMap<>();
     private final Map<Facts, Timeline> begun = new HashMap<>();
 
     /// @param changed false if the fleet already matched the declaration
     /// @param statuses of the machines whose live facts give another result than the declared ones, and of those
     ///     that stay although they are not declared
-    record DeclarationResult(boolean changed, List<Change> changes, Map<String, Status> statuses) {}
+    /// @param domains of the machines that keep another domain than the declared one
+    record DeclarationResult(
+            boolean changed, List<Change> changes, Map<String, Status> statuses, Map<String, String> domains) {}
 
     DeclarationMerge(
             List<Machine> live,
@@ -105,7 +108,7 @@ final class DeclarationMerge {
 
     DeclarationResult result() {
         boolean changed = !written.isEmpty() || !removed.isEmpty() || !declaredFacts.equals(previous);
-        return new DeclarationResult(changed, changes.toList(), statuses);
+        return new DeclarationResult(changed, changes.toList(), statuses, domains);
     }
 
     /// @param mayLeave whether the machine leaves its cluster if the declaration names none
@@ -150,7 +153,14 @@ final class DeclarationMerge {
                     machine.timeline().with(now, taken),
                     machine.hardwareId() != null && cluster != null && !isReported));
         }
-        Status status = status(taken.isEmpty() ? live : live.with(taken));
+        Facts after = taken.isEmpty() ? live : live.with(taken);
+        String domain = after.domain();
+        if (domain != null
+                && item.facts().domain() != null
+                && !domain.equals(item.facts().domain())) {
+            domains.put(name, domain);
+        }
+        Status status = status(after);
         if (status != status(item.facts())) {
             statuses.put(name, status);
         }

@@ -109,6 +109,20 @@ class DeclarationMergeTest {
     }
 
     @Test
+    void theResultNamesADomainThatStaysAgainstTheFiles() {
+        Facts declared = Facts.passing().with(Fact.DOMAIN, "shop.example");
+        Facts corrected = declared.with(Fact.DOMAIN, "corp.example");
+        List<Machine> live = List.of(new Machine(NAME, null, null, Timeline.from(THEN, corrected)));
+        List<Inventory.Told> told = List.of(new Inventory.Told(NAME, null, null, declared));
+
+        DeclarationMerge edited = new DeclarationMerge(live, Map.of(NAME, declared), told, false, false, NOW);
+        DeclarationMerge moved = new DeclarationMerge(live, Map.of(NAME, corrected), told, false, false, NOW);
+
+        assertThat(edited.result().domains()).containsExactly(Map.entry("web-1", "corp.example"));
+        assertThat(moved.result().domains()).isEmpty();
+    }
+
+    @Test
     void aPartialDeclarationLeavesUnknownRolesUnknown() {
         Facts facts = new Facts(Map.of(Fact.PRODUCT, Facts.passing().product()));
         Machine machine = new Machine(NAME, "c", null, Timeline.from(THEN, facts));

@@ -5,6 +5,7 @@ import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
@@ -129,6 +130,27 @@ record DeclarationBody(
             @Nullable UpdateSource updateSource,
             @Nullable Map<String, Object> facts) {
 
+        DeclaredGroup with(List<String> otherNames, @Nullable Map<String, Object> otherFacts) {
+            return new DeclaredGroup(
+                    otherNames, product, kb, kbAssumed, build, status, roles, window, updateSource, otherFacts);
+        }
+
+        /// Gives these machines their own domain instead of the group's, and keeps the order of the names.
+        List<DeclaredGroup> inDomains(Map<String, String> domains) {
+            if (names.stream().noneMatch(domains::containsKey)) {
+                return List.of(this);
+            }
+            List<DeclaredGroup> parts = new ArrayList<>();
+            for (String name : names) {
+                Map<String, Object> own = new HashMap<>(Objects.requireNonNull(facts));
+                if (domains.containsKey(name)) {
+                    own.put(Fact.DOMAIN.json(), domains.get(name));
+                }
+                parts.add(with(List.of(name), own));
+            }
+            return parts;
+        }
+
         MachineBody machine(String name, @Nullable String cluster) {
             return new MachineBody(
                     name,
@@ -174,13 +196,16 @@ record DeclarationBody(
         return members.machines().stream().anyMatch(group -> group != null && group.facts() != null);
     }
 
-    DeclarationBody with(Map<String, Status> statuses) {
+    DeclarationBody with(Map<String, Status> statuses, Map<String, String> domains) {
+        List<DeclaredGroup> machines = members.machines().stream()
+                .flatMap(group -> group.inDomains(domains).stream())
+                .toList();
         return new DeclarationBody(
                 seed,
                 policy,
                 assumptions,
                 simulation,
-                new Members(members.clusters(), members.machines(), members.groups(), statuses),
+                new Members(members.clusters(), machines, members.groups(), statuses),
                 partial,
                 keepEdits);
     }
@@ -195,17 +220,7 @@ record DeclarationBody(
                 .filter(name -> !kept.contains(AppliedValues.id(AppliedValues.PRESENCE, name)))
                 .toList();
         List<DeclaredGroup> machines = members.machines().stream()
-                .map(one -> new DeclaredGroup(
-                        staying.apply(one.names()),
-                        one.product(),
-                        one.kb(),
-                        one.kbAssumed(),
-                        one.build(),
-                        one.status(),
-                        one.roles(),
-                        one.window(),
-                        one.updateSource(),
-                        one.facts()))
+                .map(one -> one.with(staying.apply(one.names()), one.facts()))
                 .filter(one -> !one.names().isEmpty())
                 .toList();
         List<ClusterBody> clusters = members.clusters().stream()

@@ -52,8 +52,7 @@ class JointDeclaration {
             return own.preview(call.fleet(), call.body(), call.prune(), call.caller(), call.abandoned());
         }
         LicensingDeclarations.Result facts = compareFacts(call);
-        return own.preview(
-                        call.fleet(), call.body().with(facts.statuses()), call.prune(), call.caller(), call.abandoned())
+        return own.preview(call.fleet(), facts.corrected(call.body()), call.prune(), call.caller(), call.abandoned())
                 .and(facts.changed(), facts.changes());
     }
 
@@ -66,17 +65,17 @@ class JointDeclaration {
 
     private DeclarationResult applyToBoth(Call call) {
         LicensingDeclarations.Result facts = compareFacts(call);
-        DeclarationBody body = call.body().with(facts.statuses());
+        DeclarationBody body = facts.corrected(call.body());
         DeclarationResult result = own.compare(call.fleet(), body, call.prune(), call.caller());
         boolean removes = facts.changes().stream().anyMatch(change -> change.action() == Change.Action.REMOVE);
         if (facts.changed()) {
-            writeFacts(call, DeclaredFacts.of(body, result.created()), call.prune() && !removes);
+            writeFacts(call, DeclaredFacts.of(call.body(), result.created()), call.prune() && !removes);
         }
         if (result.changed()) {
             result = write(call, body);
         }
         if (removes) {
-            writeFacts(call, DeclaredFacts.of(body, false), true);
+            writeFacts(call, DeclaredFacts.of(call.body(), false), true);
         }
         return result.and(facts.changed(), facts.changes());
     }

@@ -517,7 +517,7 @@ class ExportAndReviewTest {
             Map<String, Status> unknown =
                     facts.keySet().stream().collect(Collectors.toMap(name -> name, _ -> Status.UNKNOWN));
             FleetDifference difference =
-                    FleetDifference.of(fleet, body.with(unknown).declaration(prune), Object::toString);
+                    FleetDifference.of(fleet, body.with(unknown, Map.of()).declaration(prune), Object::toString);
             DeclarationReview review =
                     DeclarationReview.of(fleet, difference.afterwards(), Optional.ofNullable(applied));
             DeclarationResult result = difference.result(applied == null, null).with(review.review());

@@ -203,6 +203,26 @@ class ApplyTest {
     }
 
     @Test
+    void theFilesDoNotSeparateControllersWhoseDomainAnOperatorHasCorrected() throws IOException {
+        LiveFleet fleet = new LiveFleet(STACK, "corrected");
+        String file = file("corrected", """
+                fleet: NAME
+                defaults: {kb: KB5126646, roles: [domain-controller], window: {day: saturday, start: "22:00", hours: 6}}
+                servers: [{name: dc-1, domain: corp.example}, {name: dc-2, domain: shop.example}]
+                policy: {failureGate: auto}
+                """);
+        succeed("apply", file);
+        assertThat(fleet.get(PATCH, "/services").toString()).contains("shop.example");
+        fleet.call(LICENSING, "PATCH", "/machines", "[{'machine': 'dc-2', 'facts': {'domain': 'corp.example'}}]");
+        eventually(() -> assertThat(fleet.get(PATCH, "/services").toString()).doesNotContain("shop.example"));
+
+        JsonNode result = apply(file);
+
+        assertThat(changes(result)).containsExactly("MACHINE KEEP domain 1");
+        assertThat(result.path("changed").asBoolean(true)).isFalse();
+    }
+
+    @Test
     void releasesCanBeLookedUpWhilePatchServiceIsNotReady() {
         STACK.suspend(PATCH);
         try {
