@@ -47,10 +47,11 @@ final class NetworkCut implements Disturbance {
         Rollout rollout = baseline.pods().rollout();
         if (rollout.state().equals("HELD") && heldSince == null) {
             heldSince = since;
-            reason = rollout.reason();
-            Messages.print("held: " + reason);
         }
         if (heldSince != null && since.minus(heldSince).compareTo(HELD_FOR) >= 0) {
+            // At first, another node can be missed too, if its heartbeat went to a replica that was cut off.
+            reason = rollout.reason();
+            Messages.print("held: " + reason);
             Messages.print("reconnecting the node");
             suite.machinery().join(suite.victim());
             joined = true;
