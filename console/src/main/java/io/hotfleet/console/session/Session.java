@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.NewCookie;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A session is the person's token, or the secret of a directory session, in a cookie. No script reads it, and it ends
@@ -19,15 +20,27 @@ final class Session {
     private static final String COOKIE = NAME + "=";
     private static final String SCHEME = "Bearer ";
 
+    /// Quarkus splits a large session into several cookies.
+    private static final Pattern PROVIDER_COOKIE = Pattern.compile("q_session\\w*");
+
     private Session() {}
 
     /// @param isSecure whether the browser may send it over TLS alone
     static NewCookie begin(String token, boolean isSecure) {
-        return cookie(token, NewCookie.DEFAULT_MAX_AGE, isSecure);
+        return cookie(NAME, token, NewCookie.DEFAULT_MAX_AGE, isSecure);
     }
 
     static NewCookie end(boolean isSecure) {
-        return cookie("", 0, isSecure);
+        return cookie(NAME, "", 0, isSecure);
+    }
+
+    /// Removes the cookies of a session with an identity provider.
+    static NewCookie[] endAtProvider(RoutingContext call, boolean isSecure) {
+        return call.request().cookies().stream()
+                .map(Cookie::getName)
+                .filter(PROVIDER_COOKIE.asMatchPredicate())
+                .map(name -> cookie(name, "", 0, isSecure))
+                .toArray(NewCookie[]::new);
     }
 
     /// The token that a request brings: of the session, or, from a program, as the services take it.
@@ -58,8 +71,8 @@ final class Session {
         request.getHeaders().putSingle(HttpHeaders.AUTHORIZATION, SCHEME + token);
     }
 
-    private static NewCookie cookie(String value, int maxAgeSeconds, boolean isSecure) {
-        return new NewCookie.Builder(NAME)
+    private static NewCookie cookie(String name, String value, int maxAgeSeconds, boolean isSecure) {
+        return new NewCookie.Builder(name)
                 .value(value)
                 .path("/")
                 .maxAge(maxAgeSeconds)

@@ -147,13 +147,16 @@ class SignInResource {
         return Response.seeOther(WAY_IN).cookie(Session.end(isSecure())).build();
     }
 
-    /// Where an identity provider sends people back after they have signed out.
+    /// Where an identity provider sends people back after they have signed out. The session is ended once more,
+    /// because a late response to the previous page can have renewed its cookie.
     ///
     /// @param state which it adds to the address; nothing depends on it
     @GET
     @Path("ended")
     public Response ended(@RestQuery String state) {
-        return Response.seeOther(FIRST_PAGE).build();
+        return Response.seeOther(FIRST_PAGE)
+                .cookie(Session.endAtProvider(call, isSecure()))
+                .build();
     }
 
     /// The browser's address, as `X-Forwarded-For` has it.

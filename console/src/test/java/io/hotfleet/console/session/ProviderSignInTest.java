@@ -81,6 +81,18 @@ class ProviderSignInTest {
     }
 
     @Test
+    void aLateResponseDoesNotUndoASignOut() {
+        signIn("/help", UnaryOperator.identity());
+        Map<String, String> renewed = Map.copyOf(cookies);
+        String state = parameter(get("/sign-out").header("Location"), "state");
+        cookies.putAll(renewed);
+
+        get("/sign-in/ended?state=" + state).then().statusCode(303);
+
+        get("/help").then().statusCode(302).header("Location", containsString("/authorize?"));
+    }
+
+    @Test
     void anExpiredClientSecretIsExplainedWithTheWayIn() {
         Response response = signIn("/", _ -> ProviderDouble.SECRET_EXPIRED);
 
