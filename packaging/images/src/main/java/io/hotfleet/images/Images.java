@@ -3,6 +3,7 @@ package io.hotfleet.images;
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import io.hotfleet.images.Image.Start;
 import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.process.NativeExecutable;
 import io.hotfleet.stack.process.ServiceJvm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,7 +74,8 @@ final class Images {
         }
         String program = APP + "/" + name;
         layers.add(Layers.files("executable", Map.of(program, file)));
-        List<String> command = List.of(program, "-XX:MaximumHeapSizePercent=60", EXIT);
+        List<String> command = new ArrayList<>(List.of(program, "-XX:MaximumHeapSizePercent=60", EXIT));
+        command.addAll(NativeExecutable.own(name));
         Map<String, String> environment = Map.of("LANG", "C.UTF-8");
         return new Image(name, describe(name), base, layers, new Start(USER, command, Set.of(PORT), environment));
     }

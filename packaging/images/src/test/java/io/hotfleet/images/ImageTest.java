@@ -100,6 +100,8 @@ class ImageTest {
         assertThat(files).noneMatch(file -> file.contains("java") || file.endsWith(".jar"));
         assertThat(image.start().command())
                 .containsExactly("/app/a-service", "-XX:MaximumHeapSizePercent=60", "-XX:+ExitOnOutOfMemoryError");
+        Image licensing = Images.executable("licensing-service", executable, "a-base", folder);
+        assertThat(licensing.start().command()).endsWith("-Xmn16m");
     }
 
     private String build(String name, Instant modified) throws Exception {

@@ -6,6 +6,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.Optional;
 
 /// What a build with `-Dnative` leaves of a module beside its jar.
@@ -13,6 +14,11 @@ import java.util.Optional;
 /// @param stale whether the jar was built after it, of sources that it may not know
 public record NativeExecutable(Path file, boolean stale) {
     private static final String CURE = "set GRAALVM_HOME and build it with ./hotfleet test -Dquick -Dnative";
+
+    /// A service's own options, in a stack and in images. A small young generation would slow the other services.
+    public static List<String> own(String module) {
+        return module.equals("licensing-service") ? List.of("-Xmn16m") : List.of();
+    }
 
     /// @param jar which is there or not
     public static Optional<NativeExecutable> of(Path jar) {

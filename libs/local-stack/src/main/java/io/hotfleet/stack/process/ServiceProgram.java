@@ -73,6 +73,7 @@ public record ServiceProgram(String kind, List<String> command, String note) {
     private static ServiceProgram executable(String name, Path file, String options) {
         List<String> command =
                 new ArrayList<>(List.of(file.toString(), ServiceJvm.heap(name), "-XX:+ExitOnOutOfMemoryError"));
+        command.addAll(NativeExecutable.own(name));
         for (String option : options.split("\\s+")) {
             if (UNDERSTOOD.stream().anyMatch(option::startsWith)) {
                 command.add(option);

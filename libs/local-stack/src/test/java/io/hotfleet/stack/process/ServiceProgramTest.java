@@ -134,7 +134,17 @@ class ServiceProgramTest {
                 .command();
 
         assertThat(command)
-                .containsExactly(executable.toString(), "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-Xmx1g", "-Da=b");
+                .containsExactly(
+                        executable.toString(), "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-Xmn16m", "-Xmx1g", "-Da=b");
+    }
+
+    @Test
+    void aBusyServiceKeepsTheDefaultYoungGeneration() throws IOException {
+        packageExecutable(BUILT);
+
+        assertThat(ServiceProgram.of(Service.PATCH.module(), jar, Choice.AUTO, "")
+                        .command())
+                .containsExactly(executable.toString(), "-Xmx256m", "-XX:+ExitOnOutOfMemoryError");
     }
 
     @Test

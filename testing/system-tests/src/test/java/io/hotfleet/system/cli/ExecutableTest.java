@@ -25,7 +25,7 @@ class ExecutableTest {
             printf '%%s\\n' "$@" >"$0.arguments"
             for argument in "$@"; do
               case $argument in
-                -Xmx* | -D* | -XX:+ExitOnOutOfMemoryError) ;;
+                -Xmx* | -Xmn* | -D* | -XX:+ExitOnOutOfMemoryError) ;;
                 *) echo "error: unknown option $argument" && exit 1 ;;
               esac
             done
