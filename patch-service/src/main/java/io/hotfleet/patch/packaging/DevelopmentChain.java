@@ -66,6 +66,11 @@ final class DevelopmentChain {
         return timestamper;
     }
 
+    /// Whether a chain that is made from its keys at this time would renew a certificate.
+    boolean isDue(Instant time) {
+        return !lasts("signer", time) || !lasts("timestamp", time);
+    }
+
     synchronized Trust trust(Instant time) {
         if (issued.plus(LIST_REISSUED).isBefore(time)) {
             Validity week = new Validity(time.minus(BACKDATED), time.plus(LIST_LIFE));
@@ -85,13 +90,17 @@ final class DevelopmentChain {
     }
 
     private Identity identity(String name, String usage) {
-        PackageKey before = keys.get(name);
-        if (before != null && before.isValidAt(now.plus(RENEWED_BEFORE))) {
-            return before.identity(intermediate.certificate());
+        if (lasts(name, now)) {
+            return keys.get(name).identity(intermediate.certificate());
         }
         Identity made = intermediate.identity("Hotfleet development " + name, usage, life(SIGNER_LIFE));
         keep(name, made.key(), made.certificate());
         return made;
+    }
+
+    private boolean lasts(String name, Instant time) {
+        PackageKey key = keys.get(name);
+        return key != null && key.isValidAt(time.plus(RENEWED_BEFORE));
     }
 
     private void keep(String name, PrivateKey key, X509Certificate certificate) {

@@ -24,6 +24,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The chain that packages are signed with and verified against: the operator's own, or one for development.
@@ -34,7 +35,7 @@ class SigningAuthority {
     private final PackageConfig config;
     private volatile Loaded loaded;
 
-    private record Loaded(CmsSigner signer, Supplier<Trust> trust, String root) {}
+    private record Loaded(CmsSigner signer, Supplier<Trust> trust, String root, Predicate<Instant> isDue) {}
 
     SigningAuthority(PackageKeyRepository keys, Clock clock, PackageConfig config) {
         this.keys = keys;
@@ -47,7 +48,11 @@ class SigningAuthority {
         loaded = config.keyStore().map(this::own).orElseGet(this::development);
     }
 
+    /// Blocks if it renews the development chain, which can come due while the service runs.
     CmsSigner signer() {
+        if (loaded.isDue().test(clock.instant())) {
+            loaded = development();
+        }
         return loaded.signer();
     }
 
@@ -70,7 +75,8 @@ class SigningAuthority {
         return new Loaded(
                 new CmsSigner(chain.signer(), chain.timestamper()),
                 () -> chain.trust(clock.instant()),
-                name(chain.trust(clock.instant()).root()));
+                name(chain.trust(clock.instant()).root()),
+                chain::isDue);
     }
 
     private Uni<DevelopmentChain> developmentChain() {
@@ -92,7 +98,11 @@ class SigningAuthority {
                 throw new IllegalStateException(
                         "The signer and timestamp certificates in " + file + " must have the same root");
             }
-            return new Loaded(new CmsSigner(signer, timestamper), () -> new Trust(root, revocationLists()), name(root));
+            return new Loaded(
+                    new CmsSigner(signer, timestamper),
+                    () -> new Trust(root, revocationLists()),
+                    name(root),
+                    _ -> false);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException(
                     "hotfleet.packages.key-store " + file + " cannot be read: " + e.getMessage(), e);

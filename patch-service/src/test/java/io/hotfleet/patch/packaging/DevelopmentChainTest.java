@@ -34,8 +34,12 @@ class DevelopmentChainTest {
         DevelopmentChain made = new DevelopmentChain(List.of(), START);
         Instant late = START.plus(Duration.ofDays(3 * 365 - 89));
 
+        assertThat(made.isDue(late.minus(Duration.ofDays(2)))).isFalse();
+        assertThat(made.isDue(late)).isTrue();
+
         DevelopmentChain renewed = new DevelopmentChain(made.keys(), late);
 
+        assertThat(renewed.isDue(late)).isFalse();
         assertThat(renewed.signer().certificate()).isNotEqualTo(made.signer().certificate());
         assertThat(renewed.trust(late).root()).isEqualTo(made.trust(START).root());
     }
