@@ -80,7 +80,8 @@ public final class PostgresFleetState implements FleetState {
         SortedMap<Integer, ClusterState> clusters = new TreeMap<>();
         for (Change change : changes) {
             UnitSnapshot after = change.after();
-            if (!after.state().equals(change.before().state())) {
+            // The round can have woken the row since it was saved, which must not end the pause after a deferral.
+            if (!after.state().equals(change.before().state()) || after.state().deferrals() > 0) {
                 units.add(after);
             }
             if (after.cluster() != null
