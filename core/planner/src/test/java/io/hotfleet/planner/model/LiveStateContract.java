@@ -38,6 +38,7 @@ import io.hotfleet.planner.state.SignalBacklog;
 import io.hotfleet.planner.state.SlotStore;
 import io.hotfleet.planner.state.Withdrawals;
 import io.hotfleet.planner.topology.ClusterSpec;
+import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.unit.UnitStore;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
@@ -103,6 +104,21 @@ public abstract class LiveStateContract {
             assertThat(in.state().restraints().held(UNITS).get()).isEqualTo(Map.of(2, obstacle));
             assertThat(due(in, now + 1)).containsExactly(2);
         });
+    }
+
+    /// A round saves a unit that has deferred its command, opens a ring, which wakes it, and saves it once more.
+    @Test
+    public void aDeferralsPauseOutlastsAWakeInItsOwnRound() {
+        start();
+        run(in -> {
+            UnitSnapshot loaded = in.state().load(new int[] {2}).getFirst();
+            UnitSnapshot pausing = loaded.with(loaded.state().deferred(now, 60));
+            in.state().saveUnits(List.of(new UnitStore.Change(loaded, pausing)));
+            in.state().restraints().wakeUnits(new int[] {2}, now);
+            in.state().saveUnits(List.of(new UnitStore.Change(pausing, pausing.due(now + 60))));
+        });
+
+        run(in -> assertThat(due(in, now + 60)).doesNotContain(2));
     }
 
     @Test
