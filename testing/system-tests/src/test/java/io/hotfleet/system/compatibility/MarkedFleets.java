@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
 /// Continues the work that format 4 added to `stored-data.yaml`: rings, findings, marks, requests, other updates and
-/// the monthly report. Only the fleets' own clocks matter to it, so it is the same on any date.
+/// the monthly report. It passes on any date, because the fleets have their own clocks.
 record MarkedFleets(Client client, Receiver receiver) {
     private static final String UPDATED = "KB5051987, restarts: 1";
 
@@ -26,6 +26,8 @@ record MarkedFleets(Client client, Receiver receiver) {
                 () -> assertThat(receiver.messages()).anyMatch(message -> message.matches("(?is).*finished.*")));
         assertThat(receiver.messages())
                 .as("the release has sent the findings")
+                // An open finding is repeated from a week after the recording.
+                .filteredOn(message -> !message.contains("ringed: Reminder: "))
                 .hasSize(1)
                 .noneMatch(message -> message.contains("Kdc"));
     }
