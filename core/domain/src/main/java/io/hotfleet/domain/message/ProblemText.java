@@ -88,6 +88,9 @@ public enum ProblemText implements MessageCode {
     TITLE_OTHER_INSTALLER(
             "{0} {0|machine was|machines were} updated by another installer",
             "{0} Computer {0|wurde|wurden} von einem anderen Programm aktualisiert"),
+    TITLE_NOT_REMOVED(
+            "Remove the undone update from {0} {0|machine|machines} with your own tool",
+            "Entfernen Sie das zurückgenommene Update mit Ihrem Werkzeug von {0} {0|Computer|Computern}"),
     TITLE_NOT_READY(
             "{0} {0|machine is|machines are} not ready for updates",
             "{0} Computer {0|ist|sind} nicht bereit für Updates"),

@@ -35,6 +35,16 @@ public record AppliedReport(NodeReport report, @Nullable Command answered, Node 
         return rolledBack ? before.kb() : null;
     }
 
+    /// Whether the report shows a removal that neither a command nor an undo has asked for.
+    public boolean isRollback() {
+        String removed = removed();
+        if (removed == null || answered != null) {
+            return false;
+        }
+        boolean isGoneNow = removed.equals(before.kb()) && !removed.equals(after.kb());
+        return !isGoneNow || after.hasGivenUp(removed);
+    }
+
     /// The number of clustered roles that the machine had to move away first.
     public int drainRoles() {
         return answered == null ? 0 : answered.drainRoles();

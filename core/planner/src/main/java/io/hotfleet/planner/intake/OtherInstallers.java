@@ -26,9 +26,7 @@ record OtherInstallers(Supplier<FleetPlan> plan, ReportIntake.Sender sender, App
         Marks marks = before.without(this::isSettledRemoval);
         NodeReport report = applied.report();
         if (applied.removed() != null) {
-            return applied.answered() == null
-                    ? marks
-                    : marks.with(Mark.Kind.UNINSTALLED, applied.removed(), report.at());
+            return applied.isRollback() ? marks : marks.with(Mark.Kind.UNINSTALLED, applied.removed(), report.at());
         }
         return isUnordered()
                 ? marks.with(

@@ -62,10 +62,23 @@ public record ReportIntake(Supplier<FleetPlan> plan, long lostUntil, long receiv
                 ? new RestoredNode(plan.get(), sender.member()).present(before, after, report)
                 : Optional.empty();
         after = present.isPresent() ? present.get() : new StatedUpdate(plan, sender.member()).trusted(after, report);
+        if (removesUndoneUpdate(sender, report, after)) {
+            // The undo asks for this removal, so it is no failure, whoever has carried it out.
+            after = after.failed(null);
+        }
         AppliedReport unmarked = new AppliedReport(report, answered, before, after);
         Marks marks = new MalfunctionMarks(plan, sender, unmarked, received)
                 .marked(new ReportMarks(plan, sender, received).after(unmarked));
         return new Taken(new AppliedReport(report, answered, before, after.with(marks)), present.isPresent());
+    }
+
+    private boolean removesUndoneUpdate(Sender sender, NodeReport report, Node after) {
+        return report.statesRemoval()
+                && report.kb().equals(sender.node().kb())
+                && after.hasGivenUp(report.kb())
+                && plan.get()
+                        .with(sender.blocks().get())
+                        .removes(sender.member().product(), report.kb());
     }
 
     /// A time that cannot be right is replaced by that of the receipt. A command and its answer may fall into one

@@ -60,7 +60,7 @@ public sealed interface Mark
         REMOVED(MarkEnd.ITS_UPDATE, MarkEnd.OFFER),
         /// This cumulative update was removed, so the machine restarts for no older one.
         UNDONE(MarkEnd.REPORT, MarkEnd.DECISION),
-        /// A command has removed the update. If the machine has it again, something else has brought it back.
+        /// An undo has removed the update. If the machine has it again, something else has brought it back.
         UNINSTALLED(MarkEnd.DECISION),
         /// The machine has signed off, and has not been seen since.
         DOWN(MarkEnd.CONTACT),

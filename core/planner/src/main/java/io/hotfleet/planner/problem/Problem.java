@@ -213,6 +213,9 @@ public record Problem(
     }
 
     public Message title() {
+        if (cause.is(ProblemText.CAUSE_NOT_REMOVED)) {
+            return ProblemText.TITLE_NOT_REMOVED.of(count);
+        }
         ExposureText own = kind == ProblemKind.BLOCKED ? WAIT_TITLES.get(id) : null;
         return own == null ? kind.title(count) : own.of(count);
     }

@@ -26,7 +26,7 @@ public record Incident(
         FAILED,
         /// The machine restarted without a command after it had installed the update.
         RESTARTED,
-        /// The update was removed without a command.
+        /// The update was removed without a command or an undo.
         ROLLED_BACK,
         /// The update was removed because its rollout was undone.
         UNINSTALLED
@@ -42,7 +42,7 @@ public record Incident(
                         report.machine(), report.seq(), report.at(), Kind.FAILED, other.kb(), other.state()));
             }
         }
-        return of(report, applied.answered() == null ? Kind.ROLLED_BACK : Kind.UNINSTALLED, applied.removed())
+        return of(report, applied.isRollback() ? Kind.ROLLED_BACK : Kind.UNINSTALLED, applied.removed())
                 .or(() -> crash(applied));
     }
 

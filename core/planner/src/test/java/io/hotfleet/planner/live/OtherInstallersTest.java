@@ -105,6 +105,7 @@ class OtherInstallersTest extends FleetStory {
         settle(Duration.ofDays(10));
         assertThat(listed(ProblemKind.OTHER_INSTALLER)).singleElement().satisfies(problem -> {
             assertThat(problem.names()).containsExactly("sql-1");
+            assertThat(problem.title()).hasToString("Remove the undone update from 1 machine with your own tool");
             assertThat(remedy(problem)).contains("remove it with that tool").doesNotContain("--now");
         });
 
@@ -119,6 +120,22 @@ class OtherInstallersTest extends FleetStory {
         settle();
         assertThat(listed(ProblemKind.OTHER_INSTALLER)).isEmpty();
         assertThat(status(FEBRUARY)).isEqualTo("UNDONE");
+    }
+
+    @Test
+    void aRemovalThatTheUndoAsksForIsNeitherHarmNorAFailure() {
+        waitingFleet(EXTERNAL);
+        installs("sql-1", HOTPATCH, "CcmExec");
+        steer(FEBRUARY).undo();
+        settle();
+
+        removeByHand("sql-1");
+        settle();
+
+        assertThat(counts(FEBRUARY).removed()).isOne();
+        assertThat(counts(FEBRUARY).unhealthy()).isZero();
+        assertThat(counts(FEBRUARY).failed()).isZero();
+        assertThat(node("sql-1").failure()).isNull();
     }
 
     @Test

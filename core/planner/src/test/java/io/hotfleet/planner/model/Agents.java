@@ -316,12 +316,13 @@ record Agents(World world, Oracle oracle) {
         }
         machine.lost = machine.lost == null && !removed.isHotpatch() ? removed : machine.lost;
         machine.everLost |= machine.lost != null;
-        if (command == null) {
+        boolean isWanted = command != null || world.undone.contains(removed);
+        if (!isWanted) {
             machine.removedByHand.add(removed);
             addEvidence(machine, Machine.Sign.STRONG);
         }
         revert(machine, left);
-        if (command != null) {
+        if (isWanted) {
             world.installers.removed(machine, removed);
         }
         send(machine, command, Outcome.RESTARTED, removed.kb, "uninstalled; " + machine.has.build());
