@@ -35,6 +35,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,8 @@ public record UnitProgress(
         UnitReader.Facts facts,
         Rollout rollout,
         @Nullable Offer offer) {
+
+    private static final Set<WaitCode> RESTRAINTS = Set.of(WaitCode.FLEET_PAUSED, WaitCode.HOLD, WaitCode.APPROVAL);
 
     public enum Stage {
         DONE,
@@ -80,11 +83,11 @@ public record UnitProgress(
                         held.code() != WaitCode.ROLLOUT_HELD || reader.gates().isAnyHeldForHarm()));
     }
 
-    /// Whether the unit shows only that one node defers its commands, while a suspicion keeps the update from another.
+    /// Whether a suspicion keeps the update from a machine, while the unit shows only an operator's restraint, or that
+    /// one node defers its commands.
     boolean hidesSuspicion() {
         Clearance clearance = rollout.clearance();
-        if (clearance.suspicion() == null
-                || members().stream().noneMatch(member -> marks(member).deferrals() != null)) {
+        if (clearance.suspicion() == null || !(isRestrained() || hasDeferrals())) {
             return false;
         }
         return members().stream().anyMatch(member -> {
@@ -97,6 +100,15 @@ public record UnitProgress(
                     && stage(member) == Stage.PENDING
                     && clearance.suspects(unit().ring(), member, has == null ? 0 : has.appears());
         });
+    }
+
+    private boolean isRestrained() {
+        Obstacle held = facts.held();
+        return held != null && RESTRAINTS.contains(held.code());
+    }
+
+    private boolean hasDeferrals() {
+        return members().stream().anyMatch(member -> marks(member).deferrals() != null);
     }
 
     /// The block that keeps the first of its machines from the rollout's update. Such a machine stays pending, so that
