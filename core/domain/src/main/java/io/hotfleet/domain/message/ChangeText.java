@@ -152,6 +152,9 @@ public enum ChangeText implements MessageCode {
     EFFECT_REPLACED(
             "{0} {0|machine keeps|machines keep} {2} until a later update replaces it, at the latest at {3} ({1}). To remove it sooner, undo it without waiting for the maintenance windows",
             "{0} Server {0|behält|behalten} {2}, bis ein späteres Update es ersetzt, spätestens am {3} ({1}). Früher geht es, wenn Sie es ohne Warten auf die Wartungsfenster entfernen"),
+    EFFECT_REMOVAL_UNPLANNED(
+            "{0} {0|machine restarts|machines restart} to remove {2} as soon as {0|it|they} can, which these figures do not include ({1})",
+            "{0} Server {0|startet|starten} neu, um {2} zu entfernen, sobald das möglich ist; diese Zahlen enthalten das nicht ({1})"),
     EFFECT_LATE(
             "{0} {0|machine now misses|machines now miss} the deadline of {2} ({1})",
             "{0} Server {0|versäumt|versäumen} dadurch die Frist am {2} ({1})"),

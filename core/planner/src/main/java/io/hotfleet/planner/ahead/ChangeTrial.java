@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.message.ChangeText;
+import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.CumulativeSteering;
@@ -21,7 +22,9 @@ import io.hotfleet.planner.registry.FleetSettings;
 import io.hotfleet.planner.registry.LostProtections;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.FreezeStatus;
+import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.LiveContext;
 import java.time.Instant;
@@ -80,7 +83,13 @@ public final class ChangeTrial {
                 ? Optional.of(outlook(undo, changed.steer(id, FleetChange.REMARK)))
                 : Optional.empty();
         List<FleetHold> holds = List.copyOf(changed.holds().all());
-        List<Message> accepted = change.applyTo(changed);
+        Set<Rollout.Key> earlier = rollouts(changed).map(Rollout::key).collect(Collectors.toSet());
+        List<Message> accepted = new ArrayList<>(change.applyTo(changed));
+        rollouts(changed)
+                .filter(one -> !earlier.contains(one.key()) && one.state() instanceof RolloutState.Paused)
+                .map(one -> ExposureText.CUMULATIVE_HALTED.of(one.key().kb()))
+                .filter(paused -> !accepted.contains(paused))
+                .forEach(accepted::add);
         this.fingerprint = fingerprint(change, changed);
         this.changesHolds = !holds.equals(changed.holds().all());
         this.after = FleetSettings.of(changed);
@@ -90,6 +99,10 @@ public final class ChangeTrial {
                                 .byOrder(changed.model().plan().definition()),
                         accepted)
                 .flatMap(List::stream));
+    }
+
+    private static Stream<Rollout> rollouts(InMemoryLiveFleet fleet) {
+        return fleet.context().state().rollouts().all().get().stream();
     }
 
     private static UndoOutlook outlook(RolloutAction.Undo undo, Steering steering) {

@@ -41,7 +41,7 @@ final class Leftovers {
             @Nullable Offer offer,
             Shortfall why) {
 
-        /// A plan cannot know which build a removal leaves, but the agent will report it.
+        /// For a removal after which the plan cannot assume a build. The agent will report it.
         Left afterRemoval() {
             return why.reason().is(WaitText.TRACK_UNKNOWN) || why.reason().is(WaitText.INSTALLED_UNKNOWN)
                     ? new Left(

@@ -1,13 +1,17 @@
 package io.hotfleet.planner.ahead;
 
+import io.hotfleet.domain.catalog.RegularOffer;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.ReportMeaning;
+import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.VirtualTime;
+import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.simulation.AgentJob;
@@ -15,6 +19,7 @@ import io.hotfleet.planner.simulation.Conditions;
 import io.hotfleet.planner.simulation.SimulatedMachine;
 import io.hotfleet.planner.simulation.SimulatedSite;
 import io.hotfleet.planner.state.LiveContext;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -29,6 +34,10 @@ final class PlannedWork implements Conditions {
     private final VirtualTime time;
     private final InMemoryLiveFleet fleet;
     private final List<Done> done = new ArrayList<>();
+
+    /// By the id of a removal's command.
+    private final Map<Long, String> buildsLeft = new HashMap<>();
+
     private Consumer<NodeReport> observer = result -> {};
 
     /// @param before the machine when it begins
@@ -50,11 +59,33 @@ final class PlannedWork implements Conditions {
 
     @Override
     public void began(SimulatedMachine machine, AgentJob job) {
-        done.add(new Done(Objects.requireNonNull(job.command()), job.start(), job.end(), fleet.node(machine.number())));
+        Command command = Objects.requireNonNull(job.command());
+        done.add(new Done(command, job.start(), job.end(), fleet.node(machine.number())));
+        if (job.removes()) {
+            assumedBuild(command).ifPresent(build -> buildsLeft.put(command.id(), build));
+        }
+    }
+
+    /// Only the machine knows what it had before a cumulative update. The plan takes the one of the month before.
+    private Optional<String> assumedBuild(Command removal) {
+        FleetPlan plan = fleet.model().plan();
+        String product = fleet.model().topology().machine(removal.machine()).product();
+        if (!plan.isCumulative(product, removal.kb())) {
+            return Optional.empty();
+        }
+        YearMonth before = plan.row(product, removal.kb()).release().month().minusMonths(1);
+        RegularOffer offer = plan.catalogue().regular(product, before);
+        return Optional.ofNullable(offer.baseline() == null ? offer.cumulative() : offer.baseline())
+                .filter(release -> release.build() != null && !plan.blocks().has(release.kb()))
+                .map(release -> release.build() + "." + release.revision());
     }
 
     @Override
-    public void deliver(NodeReport report, VirtualTime to) {
+    public void deliver(NodeReport sent, VirtualTime to) {
+        String build = sent.outcome().installs() ? buildsLeft.remove(sent.command()) : null;
+        NodeReport report = build == null
+                ? sent
+                : sent.restated(sent.command(), sent.outcome(), null, new ReportMeaning(ReportCode.UNINSTALLED, build));
         to.report(report);
         observer.accept(report);
     }

@@ -51,10 +51,11 @@ final class PreviewSummary {
         List<String> restarts = difference.restartsSoon();
         if (difference.after().paused()) {
             lines.add(ChangeText.EFFECT_PAUSED.of());
-        } else if (restarts.isEmpty()) {
-            lines.add(ChangeText.EFFECT_NO_RESTART_SOON.of());
-        } else {
-            lines.add(ChangeText.EFFECT_RESTARTS_SOON.of(restarts.size(), ChangeWords.names(restarts)));
+        } else if (!causes.contains(ChangeText.EFFECT_EXTERNAL.of())) {
+            lines.add(
+                    restarts.isEmpty()
+                            ? ChangeText.EFFECT_NO_RESTART_SOON.of()
+                            : ChangeText.EFFECT_RESTARTS_SOON.of(restarts.size(), ChangeWords.names(restarts)));
         }
         Instant end = PlanDifference.lastEnd(difference.after());
         Instant earlierEnd = PlanDifference.lastEnd(difference.before());

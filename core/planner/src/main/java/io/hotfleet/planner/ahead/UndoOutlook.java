@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/// Names the machines from which an undo removes nothing. A difference of two plans omits them.
+/// Names the machines from which an undo removes nothing, or at no known time. A difference of two plans omits them.
 @NullMarked
 record UndoOutlook(String kb, UndoEffect effect) {
 
@@ -54,7 +54,18 @@ record UndoOutlook(String kb, UndoEffect effect) {
             lines.add(ChangeText.EFFECT_REPLACED.of(
                     replacing.size(), ChangeWords.names(PlanDifference.names(replacing.stream())), kb, last));
         }
+        List<String> unplanned = unplanned(plan);
+        if (!unplanned.isEmpty()) {
+            lines.add(ChangeText.EFFECT_REMOVAL_UNPLANNED.of(unplanned.size(), ChangeWords.names(unplanned), kb));
+        }
         return lines;
+    }
+
+    /// The machines whose removal has no time, such as one that is down.
+    private List<String> unplanned(UpdatePlan plan) {
+        return PlanDifference.names(plan.machines().stream()
+                .filter(entry -> entry.action() == UpdatePlan.Action.UNINSTALL && kb.equals(entry.kb()))
+                .filter(entry -> entry.start() == null && !effect.keeping().containsKey(entry.name())));
     }
 
     /// The first installation of each machine that has the update, and gets another one before it can remove it.

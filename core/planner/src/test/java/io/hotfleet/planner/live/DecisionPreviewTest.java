@@ -10,6 +10,7 @@ import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.action.CumulativeSteering;
+import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.ahead.ChangeTrial;
 import io.hotfleet.planner.ahead.FleetChange;
@@ -113,6 +114,57 @@ class DecisionPreviewTest extends FleetStory {
                 .anyMatch(line -> line.startsWith("Updates of 2025-03, with a restart: "))
                 .noneMatch(line -> line.startsWith("Updates of 2025-03: "))
                 .noneMatch(line -> line.contains("no longer planned"));
+    }
+
+    @Test
+    void pauseOfTheFleetChangesNoOption() {
+        ProtectionOutcome running = preview(ALL).outcome();
+
+        new Holds(fleet).pause("operator", null);
+        settle();
+
+        assertThat(status(OLDER_FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");
+        assertThat(preview(ALL).outcome()).isEqualTo(running);
+        ALL.applyTo(fleet);
+        workUntil("2025-02-24T00:00:00Z");
+        assertThat(status(OLDER_FEBRUARY)).isEqualTo("HELD FLEET_PAUSED");
+        assertThat(node("old-2").kb()).isNotEqualTo(OLDER_UPDATE);
+    }
+
+    @Test
+    void holdHidesNoSuspicion() {
+        hold("old-2");
+        settle();
+        assertThat(status(OLDER_FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");
+
+        steer(OLDER_FEBRUARY).resume();
+        workUntil("2025-02-24T00:00:00Z");
+
+        assertThat(obstacle("old-2")).isEqualTo("HOLD");
+        assertThat(node("old-2").kb()).isNotEqualTo(OLDER_UPDATE);
+    }
+
+    @Test
+    void undoNamesTheRestartOfAServerThatIsDown() {
+        assertThat(preview(UNDO_HOTPATCH).summary()).map(Text::text).noneMatch(line -> line.contains("as soon as"));
+
+        switchOff("s-1");
+        settle();
+
+        assertThat(preview(UNDO_HOTPATCH).summary())
+                .map(Text::text)
+                .contains("1 machine restarts to remove " + HOTPATCH
+                        + " as soon as it can, which these figures do not include (s-1)");
+    }
+
+    @Test
+    void undoSaysThatTheCumulativeUpdateBeginsPaused() {
+        notEligible("s-3");
+        settle();
+        String paused = "The rollout of " + CUMULATIVE + " is paused or stopped";
+
+        assertThat(preview(UNDO_HOTPATCH).risks()).map(Text::text).anyMatch(risk -> risk.startsWith(paused));
+        assertThat(preview(ALL).risks()).map(Text::text).noneMatch(risk -> risk.startsWith(paused));
     }
 
     @Test

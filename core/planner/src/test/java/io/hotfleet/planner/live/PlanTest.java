@@ -193,7 +193,7 @@ class PlanTest extends FleetStory {
         assertThat(plan().machines())
                 .noneMatch(Entry::awaitsApproval)
                 .map(Entry::reason)
-                .anyMatch(reason -> reason != null && reason.contains("after the removal"));
+                .anyMatch(reason -> reason != null && reason.contains("lacks this month's fixes"));
     }
 
     @Test
