@@ -109,7 +109,7 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
                 .touched());
     }
 
-    /// Keeps the rollout's update from these machines. A command that has been started may finish.
+    /// Keeps the rollout's update from these machines. An installer that has begun may finish.
     public Rollout skip(List<String> names) {
         MachineDecisions machines = MachineDecisions.of(in, before);
         boolean skipped = machines.skip(members(names));

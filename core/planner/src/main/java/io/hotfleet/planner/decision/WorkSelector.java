@@ -190,14 +190,19 @@ final class WorkSelector {
         }
         Obstacle doubt = selection.doubt();
         if (doubt == null && selector.ringGate().hasRollouts()) {
-            doubt = rules.restraints()
-                    .missingApproval(update.offer(), plan.definition().policy())
-                    .filter(reason -> !new Reinstatements(plan, selector.ringGate()).includes(node, update))
-                    .map(reason -> new Obstacle(WaitCode.APPROVAL, reason))
-                    .or(() -> Optional.ofNullable(harm(unit, member, update, minute)))
-                    .orElse(null);
+            doubt = objection(unit, member, update, minute).orElse(null);
         }
         return new Work(member, Action.INSTALL, update.kb(), update, doubt);
+    }
+
+    /// What speaks against an update that has been chosen: a missing approval, or else [#harm].
+    Optional<Obstacle> objection(UnitSnapshot unit, Member member, SelectedUpdate update, long minute) {
+        return rules.restraints()
+                .missingApproval(update.offer(), plan.definition().policy())
+                .filter(reason ->
+                        !new Reinstatements(plan, selector.ringGate()).includes(unit.node(member.number()), update))
+                .map(reason -> new Obstacle(WaitCode.APPROVAL, reason))
+                .or(() -> Optional.ofNullable(harm(unit, member, update, minute)));
     }
 
     /// Whether a later update can replace the undone one now, which saves the restart of the removal.

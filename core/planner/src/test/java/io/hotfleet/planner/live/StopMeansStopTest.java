@@ -7,10 +7,12 @@ import static io.hotfleet.planner.machine.AgentStep.PREPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.Holds;
+import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.HostOutage;
@@ -47,6 +49,7 @@ class StopMeansStopTest extends HostStory {
         GATE("ROLLOUT_HALTED", "GRANTED"),
         WEAK_EVIDENCE("ROLLOUT_HELD", "GRANTED"),
         REVOKED_APPROVAL("APPROVAL", "GRANTED"),
+        SKIP("NOT_OFFERED", "GRANTED"),
         FLEET_PAUSE("FLEET_PAUSED", "GRANTED"),
         HOLD("HOLD", "HOLD"),
         BLOCK("BLOCKED", "BLOCKED");
@@ -60,7 +63,7 @@ class StopMeansStopTest extends HostStory {
         }
 
         boolean isNamed() {
-            return afterInstallation.equals("GRANTED") && this != REVOKED_APPROVAL;
+            return afterInstallation.equals("GRANTED") && this != REVOKED_APPROVAL && this != SKIP;
         }
     }
 
@@ -87,6 +90,7 @@ class StopMeansStopTest extends HostStory {
             case GATE -> crash(first);
             case WEAK_EVIDENCE -> restart(first, RestartCause.POWER_LOSS);
             case REVOKED_APPROVAL -> fleet.revokeApproval(new RolloutId(JANUARY));
+            case SKIP -> steer(JANUARY).skip(List.of(second, third));
             case FLEET_PAUSE -> new Holds(fleet).pause("operator", null);
             case HOLD -> fleet.hold(new FleetHold("all", null, null, null, "incident", now, null));
             case BLOCK -> fleet.block(BASELINE, new Blocks.Block("operator", "crashes"));
@@ -240,6 +244,23 @@ class StopMeansStopTest extends HostStory {
         assertThat(step("old-1", APPLY)).isEqualTo("GRANTED");
         assertThat(finishing(FEBRUARY)).isEmpty();
         assertThat(finishing(OLDER_FEBRUARY)).isEmpty();
+    }
+
+    @Test
+    void aMachineThatLosesItsLicenceDuringTheDownloadStillStopsForAHarmedPartner() {
+        create("'failureGate': {'number': 5}");
+        servers("web", 2);
+        fleet.register(new MachineGroup("pair", MachineGroup.Kind.GENERAL, List.of("web-1", "web-2")));
+        settle();
+        finish("web-1");
+        settle();
+        assertThat(step("web-2", DOWNLOAD)).isEqualTo("GRANTED");
+
+        fleet.entitle(number("web-2"), new Entitlement(0, Minutes.of(now), true, List.of()));
+        crash("web-1");
+        settle();
+
+        assertThat(step("web-2", APPLY)).isEqualTo(WITHDRAWN + "UNHEALTHY_PEER");
     }
 
     @Test

@@ -23,6 +23,11 @@ record StopOracle(World world) {
             check(!world.paused && !world.isOnHold(machine), "no installer begins on a held machine", machine);
             if (hasRollout) {
                 check(!isHalted(work.update()), "no installer begins in a halted rollout", machine, command);
+                check(
+                        !machine.skipped.contains(work.update().skippedAs),
+                        "no installer begins on a skipped machine",
+                        machine,
+                        command);
             }
         }
     }
@@ -56,6 +61,7 @@ record StopOracle(World world) {
                 && !update.equals(update.baseline)
                 && command.otherKbs().isEmpty();
         return (hasOneRollout ? isHalted(update) : !world.halted.isEmpty())
+                || (hasOneRollout ? machine.skippedAt.containsKey(update.skippedAs) : !machine.skippedAt.isEmpty())
                 || !world.blocked.isEmpty()
                 || command.otherKbs().stream().anyMatch(world.others::isBlocked)
                 || (world.policy.needsApproval() && !(hasOneRollout && world.approved.contains(update.rollout)))
