@@ -27,6 +27,9 @@ public final class BatchCount {
     private static final class Batch {
         Ring sum = Ring.empty(0);
         int awaitedUnits;
+
+        /// The stuck units that have been woken, and may no longer be stuck once they are decided.
+        final BitSet undecided = new BitSet();
         /// The units that lack a hotpatch, if those have hours of their own.
         final BitSet hotpatching = new BitSet();
     }
@@ -38,17 +41,16 @@ public final class BatchCount {
         int unit = state.unit();
         WaitCode held =
                 now.heldUnits() == 0 ? null : progress.held().orElseThrow().code();
-        // A unit that is due has not been decided since its obstacle may have ended.
-        boolean stuck = held != null
-                && held.letsBatchesPass()
-                && state.open() == null
-                && state.due() > progress.reader().minute();
-        boolean delays = now.pending() > 0 && !stuck && !lags(progress);
+        boolean stuck = held != null && held.letsBatchesPass() && state.open() == null;
+        boolean counts = now.pending() > 0 && !lags(progress);
+        boolean delays = counts && !stuck;
+        Batch batch = batch(now.ring(), progress.reader().in().topology().batch(unit));
+        batch.undecided.set(
+                unit, counts && stuck && state.due() <= progress.reader().minute());
         inOrder.set(unit, held != null && held.has(WaitCode.Trait.FOLLOWS_OTHERS));
         if (now == before && delays == awaited.get(unit)) {
             return;
         }
-        Batch batch = batch(now.ring(), progress.reader().in().topology().batch(unit));
         batch.sum = (before == null ? batch.sum : batch.sum.plus(before, -1)).plus(now, 1);
         batch.awaitedUnits += (delays ? 1 : 0) - (awaited.get(unit) ? 1 : 0);
         awaited.set(unit, delays);
@@ -87,12 +89,19 @@ public final class BatchCount {
         batch.sum = batch.sum.plus(tally, -1);
         batch.awaitedUnits -= awaited.get(unit) ? 1 : 0;
         awaited.clear(unit);
+        batch.undecided.clear(unit);
         batch.hotpatching.clear(unit);
     }
 
     /// Whether the ring has a unit that lacks the update, and that nothing of its own keeps from it.
     public boolean awaitsUnits(int ring) {
-        return batches(ring).stream().anyMatch(batch -> batch.awaitedUnits > 0);
+        return batches(ring).stream().anyMatch(batch -> batch.awaitedUnits > 0 || !batch.undecided.isEmpty());
+    }
+
+    /// Whether the open batches have a stuck unit whose obstacle may just have ended. The next batch waits for its
+    /// decision, but the soak goes on, because every change of the fleet wakes all units.
+    public boolean awaitsDecision(RingState rings) {
+        return batches(rings.open() - 1).stream().limit(rings.batches()).anyMatch(batch -> !batch.undecided.isEmpty());
     }
 
     /// Whether the unit only waits for those before it in the order.

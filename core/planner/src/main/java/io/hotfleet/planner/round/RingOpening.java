@@ -86,6 +86,7 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
     private RingState openBatches(Rollout rollout, RingState before, BiFunction<RingState, Long, RingState> following) {
         RingState now = following.apply(before, in.minute());
         while (mayOpenMore(rollout, now.batchSoakEnds(in.policy()))
+                && !counts.of(rollout).batches().awaitsDecision(now)
                 && counts.of(rollout)
                         .awaitedRetries(in.policy(), rollout, now.open() - 1)
                         .isEmpty()

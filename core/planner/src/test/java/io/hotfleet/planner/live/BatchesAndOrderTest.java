@@ -51,6 +51,42 @@ class BatchesAndOrderTest extends FleetStory {
     }
 
     @Test
+    void aChangeOfTheFleetDoesNotRestartTheSoakOfABatchWithAHeldMachine() {
+        create(BATCHES);
+        servers("web", 8);
+        settle();
+        hold(name(fleet.feed(0).getFirst()));
+        settle();
+        assertThat(work()).hasSize(2);
+        settle(SOAK.dividedBy(2));
+
+        fleet.setPolicy(policy(BATCHES, GATE));
+        settle();
+        assertThat(open()).isEmpty();
+        settle(SOAK.dividedBy(2));
+
+        assertThat(open()).hasSize(3);
+    }
+
+    @Test
+    void theNextBatchWaitsForAMachineThatAChangeOfTheFleetHasFreed() {
+        create(BATCHES);
+        servers("web", 8);
+        settle();
+        String held = name(fleet.feed(0).getFirst());
+        hold(held);
+        settle();
+        assertThat(work()).hasSize(2);
+        advance(SOAK);
+
+        fleet.lift("freeze");
+        fleet.setPolicy(policy(BATCHES, GATE));
+        settle(Duration.ZERO);
+
+        assertThat(open()).containsExactly(held + " " + HOTPATCH);
+    }
+
+    @Test
     void anotherInstallerGetsSlotsOnlyForTheOpenBatch() {
         create(BATCHES, EXTERNAL);
         servers("web", 8);
