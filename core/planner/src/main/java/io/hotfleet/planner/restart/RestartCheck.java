@@ -116,7 +116,7 @@ final class RestartCheck {
     }
 
     private @Nullable Refusal withOwnHost() {
-        Fact away = hosts.isEmpty() ? null : availability.awayWithOwnHost(unit, machine);
+        Fact away = availability.awayWithOwnHost(unit, machine);
         if (away == null) {
             return null;
         }

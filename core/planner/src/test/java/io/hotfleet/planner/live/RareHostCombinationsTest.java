@@ -2,6 +2,7 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
@@ -15,6 +16,29 @@ import org.junit.jupiter.api.Test;
 /// Combinations of hosts and guests that only one in thousands of random histories has.
 class RareHostCombinationsTest extends HostStory {
     private static final String RESTART = " " + BASELINE + " restart";
+
+    @Test
+    void aGuestIsStillAwaitedAfterTheFleetsOnlyHostHasStoppedListingIt() {
+        inJanuary();
+        create(AUTO);
+        servers("hv", 1);
+        settle();
+        assertThat(open()).containsExactly("hv-1 " + BASELINE + " restart");
+        servers("app", 1);
+        installed = BASELINE;
+        servers("partner", 1);
+        fleet.register(new MachineGroup("pair", MachineGroup.Kind.GENERAL, List.of("app-1", "partner-1")));
+        lists("hv-1", "app-1");
+        settle();
+        assertThat(obstacle("app-1")).isEqualTo("RELATED_MACHINE");
+
+        lists("hv-1");
+        settle(Duration.ZERO);
+
+        assertThat(open()).noneMatch(command -> command.startsWith("app-1"));
+        settle(Duration.ofHours(1));
+        assertThat(open()).anyMatch(command -> command.startsWith("app-1"));
+    }
 
     @Test
     void aClusterOfHostsGoesOnWithAnotherNodeWhenANeighbouringHostBeginsItsRestart() {
