@@ -37,9 +37,9 @@ public record NextChange(LiveContext in, List<Rollout> rollouts) {
         return Minutes.of(Minutes.instant(minute).truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)));
     }
 
-    /// The next release, or the next end of any soak.
+    /// The next release, or the next end of any soak or freeze.
     public long ofRollouts() {
-        long next = release();
+        long next = Math.min(release(), freezeEnd());
         for (Rollout rollout : rollouts) {
             next = Math.min(
                     next, Math.min(soakEnd(rollout), ahead(rollout.clearance().review())));
@@ -124,6 +124,17 @@ public record NextChange(LiveContext in, List<Rollout> rollouts) {
     private boolean awaitsTrials(Rollout rollout) {
         return isActive(rollout)
                 && !new Suspicions(in, rollouts).awaitedTrials(rollout).isEmpty();
+    }
+
+    /// A product does not wait for another one's frozen ring, so its wait may return when a freeze ends.
+    private long freezeEnd() {
+        if (rollouts.stream().filter(NextChange::isActive).count() < 2) {
+            return Minutes.NEVER;
+        }
+        return in.plan().freezes().periods().stream()
+                .mapToLong(period -> ahead(period.end()))
+                .min()
+                .orElse(Minutes.NEVER);
     }
 
     private long holdEnd() {

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.Urgency;
+import io.hotfleet.planner.ahead.PlanScope;
+import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.policy.Blocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +59,22 @@ class RingOrderTest extends FleetStory {
         settle();
 
         assertThat(open()).contains(NEW_SECOND);
+    }
+
+    @Test
+    void aRehearsalKeepsTheOrderWhenAFreezeOfBothProductsEnds() {
+        heartbeatSeconds = null;
+        create(SIDES);
+        LocalDate day = LocalDate.of(2025, 2, 12);
+        fleet.setPolicy(policy(SIDES).with(PolicySetting.FREEZES, List.of(new Freeze("audit", day, day, null, null))));
+        register(null, List.of("dns-2"));
+        window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
+        older("dns-1", null);
+
+        assertThat(RunAhead.planNew(fleet, new PlanScope.Through(YearMonth.of(2025, 2)))
+                        .timed())
+                .extracting(UpdatePlan.Entry::name)
+                .containsExactly("dns-1", "dns-2");
     }
 
     @Test
