@@ -25,13 +25,20 @@ public record Approvals(FleetTransaction in) {
 
     private void requireOffered(String rollout) {
         FleetModel model = in.model();
-        if (model.topology().products().stream()
+        boolean isOffered = model.topology().products().stream()
                 .flatMap(model.plan()::rolloutOffers)
-                .noneMatch(offer -> offer.rollout().equals(rollout))) {
+                .anyMatch(offer -> offer.rollout().equals(rollout));
+        if (!isOffered && !hasBegun(rollout)) {
             throw new ActionRefused(
                     ActionRefused.Why.ROLLOUT_NOT_FOUND,
                     "The catalogue has no release for fleet '%s' with the rollout id '%s'. An id looks like 2025-01-windows-server-2025."
                             .formatted(in.name(), rollout));
         }
+    }
+
+    /// A rollout outlasts the last machine of its product.
+    private boolean hasBegun(String rollout) {
+        return in.context().state().rollouts().all().get().stream()
+                .anyMatch(one -> one.key().id().value().equals(rollout));
     }
 }

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.action;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.MarkEnd;
@@ -11,7 +12,9 @@ import io.hotfleet.planner.progress.RolloutCount;
 import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.progress.UnitReader;
+import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveState;
 import io.hotfleet.planner.wait.Evidence;
@@ -81,13 +84,38 @@ public record MachineDecisions(LiveContext in, UnitReader reader, Rollout rollou
     }
 
     /// Accepts the pilots and stand-ins that have failed or lost their window, if the rollout shows that it lacks one.
+    /// It may be missing in another rollout: a role's pilot counts for all products, and a late machine
+    /// takes a later month's update. Evidence against that rollout's update is not accepted here.
     boolean acceptMissingPilots() {
-        if (rollout.waiting() == null || rollout.waiting().code() != WaitCode.PILOT_MISSING) {
+        Waiting waiting = rollout.waiting();
+        if (waiting == null || waiting.code() != WaitCode.PILOT_MISSING) {
             return false;
         }
-        List<Integer> missing =
-                find(count.units(tally -> tally.absent() + tally.failed() > 0), UnitProgress::isMissingPilot);
-        return accept(missing.stream().map(in.topology()::machine).toList());
+        boolean accepted = accept(missingPilots((unit, pilot) -> true));
+        String trait = Clearance.traitWithoutPilot(waiting.message()).orElse(null);
+        for (Rollout other : in.state().rollouts().all().get()) {
+            if (trait != null && mayLendPilot(other)) {
+                boolean isItsUpdate =
+                        other.releases(in.plan()).stream().map(Release::kb).anyMatch(trait::equals);
+                MachineDecisions theirs = of(in, other);
+                accepted |= theirs.accept(theirs.missingPilots(
+                        (unit, pilot) -> (isItsUpdate || pilot.roles().contains(trait))
+                                && unit.evidence(pilot).isEmpty()));
+            }
+        }
+        return accepted;
+    }
+
+    private boolean mayLendPilot(Rollout other) {
+        return !other.key().equals(rollout.key())
+                && !other.key().month().isBefore(rollout.key().month());
+    }
+
+    private List<Member> missingPilots(BiPredicate<UnitProgress, Member> wanted) {
+        IntStream units = count.units(tally -> tally.absent() + tally.failed() + tally.superseded() > 0);
+        return find(units, wanted.and(UnitProgress::isMissingPilot)).stream()
+                .map(in.topology()::machine)
+                .toList();
     }
 
     boolean accept(List<Member> members) {
@@ -179,6 +207,7 @@ public record MachineDecisions(LiveContext in, UnitReader reader, Rollout rollou
 
     private static boolean isAwaited(UnitProgress unit, Member member) {
         return (unit.stage(member) == UnitProgress.Stage.PENDING
+                        || (unit.stage(member) == UnitProgress.Stage.SUPERSEDED && unit.isMissingPilot(member))
                         || !unit.owedOthers(member).isEmpty())
                 && !unit.isMarked(member, Mark.Ruling.EXCUSED);
     }

@@ -19,7 +19,6 @@ import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -138,9 +137,7 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
         Message reason = waiting.message();
         Predicate<Rollout> hasNamedUpdate =
                 one -> one.releases(in.plan()).stream().anyMatch(release -> reason.mentions(release.kb()));
-        return all.stream()
-                .filter(one -> reason.mentions(one.key().id().value()))
-                .max(Comparator.comparingInt(one -> one.key().id().value().length()))
+        return waiting.named(all)
                 .or(() -> Stream.concat(Stream.of(rollout), all.stream())
                         .filter(hasNamedUpdate)
                         .findFirst())
@@ -237,7 +234,10 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                         // The other rollout may have finished without that machine.
                         RolloutActions theirs =
                                 ofAwaitedMachine(waiting).actions.get();
-                        yield problem.offering(theirs.action(ActionKind.SKIP)).offering(theirs.only(ActionKind.OFFER));
+                        // Only the reason for a failure names a rollout. A machine that is late still has its offer.
+                        boolean hasFailed = waiting.named(theirs.all()).isPresent();
+                        yield problem.offering(theirs.action(ActionKind.SKIP))
+                                .offering(hasFailed ? theirs.only(ActionKind.OFFER) : List.of());
                     }
                     case RELEASE_REMOVED, REMOVAL_FAILED ->
                         problem.offering(actions.get().only(ActionKind.ABORT));

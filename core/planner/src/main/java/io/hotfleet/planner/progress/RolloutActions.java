@@ -8,6 +8,7 @@ import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.rollout.RolloutState;
+import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
@@ -159,7 +160,7 @@ public record RolloutActions(Rollout rollout, RolloutProgress progress, FleetPla
         boolean needsOwnDecision =
                 !state.undoes() && !(state instanceof RolloutState.Stopped) && !rollout.failedHealthCheck();
         if (!state.ended() || hasUnhealthy()) {
-            boolean awaited = hasUnhealthy() || waitsFor(WaitCode.PILOT_MISSING) || waitsFor(WaitCode.UNHEALTHY_PEER);
+            boolean awaited = hasUnhealthy() || waitsFor(WaitCode.PILOT_MISSING) || waitsForOwnPeer();
             found.add(action(ActionKind.ACCEPT).deciding(needsOwnDecision && awaited));
         }
         if (needsOwnDecision) {
@@ -174,6 +175,14 @@ public record RolloutActions(Rollout rollout, RolloutProgress progress, FleetPla
             found.add(action(ActionKind.OFFER).deciding(false));
         }
         return found;
+    }
+
+    /// A harmed machine of another product or month has to be accepted in that rollout.
+    private boolean waitsForOwnPeer() {
+        Waiting waiting = rollout.waiting();
+        return waiting != null
+                && waiting.code() == WaitCode.UNHEALTHY_PEER
+                && waiting.named(all).orElse(rollout).key().equals(rollout.key());
     }
 
     private boolean isResumable() {

@@ -201,7 +201,10 @@ public record UnitProgress(
     public boolean isMissingPilot(Member member) {
         Blame blame = new Blame(this, member);
         Stage stage = stage(member);
-        boolean isOut = stage == Stage.PENDING ? blame.isAbsent() : stage == Stage.FAILED || stage == Stage.GIVEN_UP;
+        // A superseded pilot still tries the update, as a part of its successor.
+        boolean isOut = stage == Stage.PENDING || stage == Stage.SUPERSEDED
+                ? blame.isAbsent()
+                : stage == Stage.FAILED || stage == Stage.GIVEN_UP;
         return isOut && (reader.in().policy().isPilotRing(unit().ring()) || blame.isAhead());
     }
 

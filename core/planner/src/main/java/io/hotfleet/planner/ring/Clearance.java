@@ -10,6 +10,7 @@ import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -150,8 +151,14 @@ public record Clearance(
     /// Whether the missing pilot is that of an update, and not of a role. The later rings then wait for it too, so
     /// nothing is gained by passing the machine.
     public static boolean lacksPilotOfUpdate(Obstacle obstacle) {
-        return obstacle.message().is(RolloutReason.PILOT_MISSING)
-                && Kb.isValid(obstacle.message().arguments().getLast().toString());
+        return traitWithoutPilot(obstacle.message()).filter(Kb::isValid).isPresent();
+    }
+
+    /// The role or update whose pilot is missing; empty if the reason is another.
+    public static Optional<String> traitWithoutPilot(Message reason) {
+        return reason.is(RolloutReason.PILOT_MISSING)
+                ? Optional.of(reason.arguments().getLast().toString())
+                : Optional.empty();
     }
 
     /// @param name of the machine or ring that waits

@@ -5,6 +5,9 @@ import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,13 @@ public record Waiting(
         return code == null || message == null
                 ? null
                 : until(WaitCode.valueOf(code), message, until == null ? Minutes.NEVER : until);
+    }
+
+    /// The rollout whose id the message names. A month's id is the beginning of those of its out-of-band releases.
+    public Optional<Rollout> named(List<Rollout> all) {
+        return all.stream()
+                .filter(one -> message.mentions(one.key().id().value()))
+                .max(Comparator.comparingInt(one -> one.key().id().value().length()));
     }
 
     /// The message in English.

@@ -250,6 +250,49 @@ class OwnTroubleTest extends FleetStory {
     }
 
     @Test
+    void theAcceptThatAMissingPilotOffersAlsoCoversAPilotWithAnotherProduct() {
+        create(AUTO, "'rings': [{'machines': ['old-1', 'first'], 'soakMinutes': 60}, {'sharePercent': 100}]");
+        register(null, List.of("first"));
+        roles = List.of("erp");
+        older("old-1", null);
+        servers("erp", 1);
+        workWithout(DAY, this::fail, "old-1");
+        assertThat(status(FEBRUARY)).isEqualTo("HELD PILOT_MISSING");
+
+        steer(FEBRUARY).accept(List.of());
+        workWithout(SOAK, this::fail, "old-1");
+
+        assertThat(node("erp-1").kb()).isEqualTo(HOTPATCH);
+    }
+
+    @Test
+    void aPilotWhoseUpdateWasSupersededCanBeAccepted() {
+        create(AUTO, PER_ROLE);
+        roles = List.of("erp");
+        servers("erp", 2);
+        roles = List.of("web");
+        servers("web", 4);
+        settle();
+        String pilot = pilot("erp");
+        String last = pilot.equals("erp-1") ? "erp-2" : "erp-1";
+        Consumer<String> defer = machine -> answer(machine, Outcome.DEFERRED, "the disk is full");
+        workWithout(DAY, defer, pilot);
+        settle(Duration.ofHours(2));
+        assertThat(slot(pilot, "agent")).isEqualTo("GRANTED");
+        releaseMarch();
+        settle(Duration.ofDays(28));
+        fleet.releaseSlot(number(pilot));
+        answer(command(pilot), Outcome.DEFERRED, "not offered by the update source", List.of(MARCH_HOTPATCH));
+        settle();
+        assertThat(status(FEBRUARY)).isEqualTo("HELD PILOT_MISSING");
+
+        steer(FEBRUARY).accept(List.of());
+        settle();
+
+        assertThat(open()).contains(last + " " + HOTPATCH);
+    }
+
+    @Test
     void ringsKeepTheirOrderWhileTheWholeProductWaitsForItsPilot() {
         create(AUTO, """
                 'rings': [{'machines': ['first']}, {'machines': ['second'], 'pilot': false, 'soakMinutes': 60},

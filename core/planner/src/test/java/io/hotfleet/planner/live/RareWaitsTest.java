@@ -19,7 +19,10 @@ import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.progress.RolloutActions;
+import io.hotfleet.planner.registry.MachineRemoval;
 import io.hotfleet.planner.restart.FleetHold;
+import io.hotfleet.planner.rollout.RolloutId;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -185,6 +188,10 @@ class RareWaitsTest extends FleetStory {
         assertThat(status(FEBRUARY)).isEqualTo("HELD UNHEALTHY_PEER");
 
         assertThat(rolloutsOffered("UNHEALTHY_PEER", ActionKind.ACCEPT)).containsExactly(OLDER_FEBRUARY);
+        assertThat(RolloutActions.of(fleet.context(), rollout(FEBRUARY), fleet.rollouts())
+                        .decisions())
+                .as("the rollout that waits has nobody to accept")
+                .isEmpty();
     }
 
     @Test
@@ -196,8 +203,67 @@ class RareWaitsTest extends FleetStory {
 
         assertThat(status(FEBRUARY)).isEqualTo("HELD ORDER_FAILED");
         assertThat(rolloutsOffered("ORDER_FAILED", ActionKind.SKIP)).containsExactly(OLDER_FEBRUARY);
+        assertThat(rolloutsOffered("ORDER_FAILED", ActionKind.OFFER)).containsExactly(OLDER_FEBRUARY);
         steer(OLDER_FEBRUARY).skip(List.of("old-1"));
         assertThat(work()).containsExactly("web-1 " + HOTPATCH);
+    }
+
+    @Test
+    void aWaitForAFirstThatOnlyDefersDoesNotOfferItsUpdateAgain() {
+        create("'order': [{'first': ['old-1'], 'then': ['web-1']}]");
+        servers("web", 1);
+        older("old-1", null);
+        older("old-2", null);
+        settle();
+        steer(OLDER_FEBRUARY).skip(List.of("old-2"));
+        workWithout(Duration.ofDays(1), this::defer, "old-1");
+
+        assertThat(status(FEBRUARY)).isEqualTo("HELD ORDER_FAILED");
+        assertThat(rolloutsOffered("ORDER_FAILED", ActionKind.SKIP)).containsExactly(OLDER_FEBRUARY);
+        assertThat(rolloutsOffered("ORDER_FAILED", ActionKind.OFFER)).isEmpty();
+    }
+
+    @Test
+    void aMonthThatWaitsForThePilotOfItsSuccessorCanAcceptIt() {
+        create(AUTO, "'rings': [{'machines': ['first', 'erp-1'], 'soakMinutes': 60}, {'sharePercent': 100}]");
+        register(null, List.of("first"));
+        roles = List.of("erp");
+        servers("erp", 2);
+        hold("erp-2");
+        work();
+        settle(SOAK);
+        releaseMarch();
+        settle(MONTH);
+        workWithout(Duration.ofDays(1), machine -> answer(machine, Outcome.FAILED, "0x80073712"), "erp-1");
+        fleet.lift("freeze");
+        settle();
+
+        assertThat(status(FEBRUARY)).isEqualTo("HELD PILOT_MISSING");
+        assertThat(rolloutsOffered("PILOT_MISSING", ActionKind.ACCEPT)).containsExactly(FEBRUARY);
+
+        steer(FEBRUARY).accept(List.of());
+        settle();
+
+        assertThat(open()).contains("erp-2 " + MARCH_HOTPATCH);
+    }
+
+    @Test
+    void anApprovalSucceedsAlthoughTheProductsLastMachineHasJustBeenRemoved() {
+        create(APPROVAL);
+        servers("web", 1);
+        older("old-1", null);
+        settle();
+        new MachineRemoval(fleet).removeAll(List.of("old-1"));
+
+        fleet.approve(new RolloutId(OLDER_FEBRUARY));
+
+        assertThat(fleet.context()
+                        .state()
+                        .restraints()
+                        .restraints(List.of(0))
+                        .get()
+                        .approved())
+                .containsExactly(OLDER_FEBRUARY);
     }
 
     @Test

@@ -32,6 +32,7 @@ import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.topology.RegisteredMachine;
+import io.hotfleet.planner.wait.WaitCode;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
 @Tag("seeds")
 @Tag("thorough")
 class ActionModelTest {
+    private static final int SEEDS = Seeds.count(50);
     private static final Remark REMARK = new Remark("operator", null);
 
     /// The waits that only an operator ends, according to the manual.
@@ -63,7 +65,7 @@ class ActionModelTest {
     @Test
     void eachOfferedActionSucceedsAndEveryWaitForAPersonHasAWayOut() {
         int first = Integer.getInteger("from", 0);
-        for (int seed = first; seed < first + Integer.getInteger("seeds", 50); seed++) {
+        for (int seed = first; seed < first + SEEDS; seed++) {
             seen.clear();
             History history = History.of(seed);
             History.Run run = history.run(MemoryFleetUnderTest::new, world -> {
@@ -106,7 +108,8 @@ class ActionModelTest {
 
     /// If the problem lists no machines, the operator names those that its cause mentions.
     private static List<String> namesFor(InMemoryLiveFleet fleet, Problem problem, Action action) {
-        if (!problem.names().isEmpty() || action.kind() != ActionKind.SKIP) {
+        if (!problem.names().isEmpty()
+                || !Set.of(ActionKind.SKIP, ActionKind.OFFER).contains(action.kind())) {
             return problem.names();
         }
         String product = fleet.steer(new RolloutId(action.names().get("rollout")), REMARK)
@@ -140,6 +143,7 @@ class ActionModelTest {
                 fleet.model().plan().blocks(),
                 fleet.model().topology().units().toList(),
                 fleet.model().topology().claims(),
+                fleet.model().topology().dependencies().serviceMap().services(),
                 fleet.model()
                         .topology()
                         .machines()
@@ -161,6 +165,7 @@ class ActionModelTest {
                     !waits
                             || problems.stream()
                                     .filter(problem -> rollout.key().id().equals(problem.rollout())
+                                            || isAwaitedApproval(rollout, problem)
                                             || problem.kind() == ProblemKind.RESTORED)
                                     .anyMatch(problem -> !problem.actions().isEmpty()),
                     "a rollout that waits for a person offers an action",
@@ -183,6 +188,14 @@ class ActionModelTest {
             }
             checkLastActionEnds(fleet, problem);
         }
+    }
+
+    /// A unit shows one reason in all its rollouts, which may be the missing approval of another month or product.
+    private static boolean isAwaitedApproval(Rollout rollout, Problem problem) {
+        return problem.kind() == ProblemKind.APPROVAL
+                && rollout.waiting() != null
+                && rollout.waiting().code() == WaitCode.APPROVAL
+                && rollout.waiting().message().mentions(problem.rollout().value());
     }
 
     /// The last action is the one that lets the rollout go on.
@@ -255,6 +268,7 @@ class ActionModelTest {
             case CHANGE_MACHINE_WINDOW, CHANGE_CLUSTER_WINDOW -> changeWindow(fleet, action);
             case RECORD_CLAIMS -> recordClaims(fleet, machines);
             case DISMISS_CLAIMS -> new MachineConversions(fleet).dismiss(machines);
+            case DECLINE_GROUP -> removeGroup(fleet, action.names().get("group"));
             case RESUME_FLEET -> new Holds(fleet).resume(false);
             default ->
                 check(
@@ -276,6 +290,13 @@ class ActionModelTest {
             RegisteredMachine machine = fleet.members().roster().machines.get(unit);
             members.change(machine.with(machine.roles(), window.text(), machine.source()));
         }
+        members.save(fleet.members(), fleet.holds());
+    }
+
+    private static void removeGroup(InMemoryLiveFleet fleet, String group) {
+        Membership members = new Membership(
+                fleet.model().plan(), fleet.members().extent(), fleet.members().clusters(List.of()));
+        members.removeGroup(group);
         members.save(fleet.members(), fleet.holds());
     }
 
