@@ -52,7 +52,7 @@ class CleanUpModelTest {
     @Test
     void aCleanUpLetsTheFaultReachNoFurtherMachine() {
         Long one = Long.getLong("seed");
-        int seeds = one == null ? Integer.getInteger("seeds", 100) : 1;
+        int seeds = one == null ? Seeds.count(100) : 1;
         int compared = 0;
         for (int i = 0; i < seeds; i++) {
             compared += compare(one == null ? i : one) ? 1 : 0;
@@ -101,7 +101,11 @@ class CleanUpModelTest {
                 simulation.round();
             }
             Rollout stopped = stopped(world).orElse(null);
-            if (stopped == null) {
+            // Weak evidence can stop a rollout too, but the manual promises no suspicion for it.
+            if (stopped == null
+                    || world.machines.stream()
+                            .flatMap(machine -> machine.evidence.stream())
+                            .noneMatch(Machine.Evidence::strong)) {
                 return Optional.empty();
             }
             Set<String> exposed = names(world, machine -> world.isPilot(machine) || hasHadFault(machine));

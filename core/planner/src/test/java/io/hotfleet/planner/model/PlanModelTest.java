@@ -200,6 +200,8 @@ class PlanModelTest {
                 }
                 world.rollouts()
                         .forEach(rollout -> stops.add(rollout.clearance().review()));
+                // A service has a round in every minute, including those in which a machine misses its turn.
+                stops.add(world.fleet.with(in -> in.state().firstDue()));
                 long next = stops.higher(world.now);
                 world.fleet.move(Duration.ofMinutes(next - world.now));
                 world.now = next;

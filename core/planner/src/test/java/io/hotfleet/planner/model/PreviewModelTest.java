@@ -44,9 +44,10 @@ import org.junit.jupiter.api.Test;
 
 /// Two random fleets have the same history, until a change is made in one of them. The commands that they then issue
 /// differ exactly as the preview said. A third fleet gets only the preview, and must behave like the unchanged one.
+@Tag("seeds")
 @Tag("thorough")
 class PreviewModelTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 63);
+    private static final int SEEDS = Seeds.count(63);
 
     @Test
     void aChangeDoesWhatItsPreviewShowed() {

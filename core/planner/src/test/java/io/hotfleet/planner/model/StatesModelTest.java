@@ -15,9 +15,12 @@ import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.StateCopy;
+import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.progress.ServerStates;
 import io.hotfleet.planner.progress.UnitReader;
+import io.hotfleet.planner.restart.Restraints;
+import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.LiveContext;
 import java.time.YearMonth;
@@ -51,8 +54,10 @@ class StatesModelTest {
 
     @Test
     void noPlannedServerWaitsForAnOperator() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        int first = Integer.getInteger("from", 0);
+        for (int seed = first; seed < first + SEEDS; seed++) {
             String history = "seed " + seed;
+            events = seed;
             History.Run run = History.of(seed).run(MemoryFleetUnderTest::new, world -> {
                 if (++events % EVENTS_PER_COMPARISON == 0 && world.policy.installer() != Policy.Installer.EXTERNAL) {
                     compare(history, world.fleet.with(StateCopy::of));
@@ -71,6 +76,7 @@ class StatesModelTest {
         if (planned.isEmpty()) {
             return;
         }
+        pauseUnapprovedFixes(copy);
         YearMonth month =
                 PatchTuesday.nextMonth(Minutes.instant(copy.context().minute())).minusMonths(1);
         int[] steps = {0};
@@ -90,6 +96,23 @@ class StatesModelTest {
                         .formatted(history, name, status.reason().text(), own));
             }
         });
+    }
+
+    /// A plan assumes every approval, so an out-of-band release would replace the month's update for which a server
+    /// really has a night.
+    private static void pauseUnapprovedFixes(InMemoryLiveFleet copy) {
+        LiveContext in = copy.context();
+        Restraints restraints = in.state().restraints().restraints(List.of(0)).get();
+        copy.rollouts().stream()
+                .filter(rollout -> !rollout.state().ended()
+                        && !rollout.state().halted()
+                        && !rollout.state().undoes())
+                .filter(rollout -> rollout.offer(in.plan())
+                        .filter(Offer.OutOfBand.class::isInstance)
+                        .flatMap(fix -> restraints.missingApproval(fix, in.policy()))
+                        .isPresent())
+                .forEach(rollout -> copy.steer(rollout.key().id(), new Remark("operator", null))
+                        .pause());
     }
 
     /// Every server counts as lacking the update, so that the engine's part of the rule is judged for all.

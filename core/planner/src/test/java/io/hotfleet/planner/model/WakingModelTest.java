@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /// `-Dseed=17` runs one seed, and `-Dseeds=500 -Dfrom=200` runs 500 from seed 200 on.
 @Tag("seeds")
 class WakingModelTest {
-    private static final int SEEDS = Boolean.getBoolean("thorough") ? 50 : 5;
+    private static final int SEEDS = Seeds.count(Boolean.getBoolean("thorough") ? 50 : 5);
     private static final int STEPS = 40;
 
     private int reports;
@@ -47,8 +47,7 @@ class WakingModelTest {
     void wakingTheConcernedUnitsHasTheEffectOfWakingAll() {
         Long one = Long.getLong("seed");
         long first = Long.getLong("from", 0);
-        LongStream seeds =
-                one != null ? LongStream.of(one) : LongStream.range(first, first + Integer.getInteger("seeds", SEEDS));
+        LongStream seeds = one != null ? LongStream.of(one) : LongStream.range(first, first + SEEDS);
         seeds.forEach(this::run);
 
         assertThat(reportsThatSparedMost)
