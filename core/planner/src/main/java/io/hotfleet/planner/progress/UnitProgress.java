@@ -202,7 +202,7 @@ public record UnitProgress(
         Blame blame = new Blame(this, member);
         Stage stage = stage(member);
         // A superseded pilot still tries the update, as a part of its successor.
-        boolean isOut = stage == Stage.PENDING || stage == Stage.SUPERSEDED
+        boolean isOut = (stage == Stage.PENDING || stage == Stage.SUPERSEDED)
                 ? blame.isAbsent()
                 : stage == Stage.FAILED || stage == Stage.GIVEN_UP;
         return isOut && (reader.in().policy().isPilotRing(unit().ring()) || blame.isAhead());
