@@ -17,7 +17,6 @@ import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.action.RolloutAction;
-import io.hotfleet.planner.wait.WaitCode;
 import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -129,7 +128,7 @@ class RolloutResource {
                 new WindowAxis(schedule.at()),
                 approval,
                 // The rollout notices an approval only in its next round.
-                approval != null && now.waitsFor(WaitCode.APPROVAL));
+                approval != null && now.waitsForOwnApproval());
     }
 
     /// The service lists every unit of the product, also for an update that only a few machines need.

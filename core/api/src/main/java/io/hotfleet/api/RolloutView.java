@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.OfferedAction;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.planner.rollout.FreezeStatus;
 import io.hotfleet.planner.rollout.RolloutDeadline;
 import io.hotfleet.planner.rollout.RolloutId;
@@ -145,6 +146,12 @@ public record RolloutView(
 
     public boolean waitsFor(WaitCode code) {
         return waitingFor != null && code.name().equals(waitingFor.code());
+    }
+
+    public boolean waitsForOwnApproval() {
+        return waitingFor != null
+                && waitsFor(WaitCode.APPROVAL)
+                && !RolloutReason.isOtherApproval(waitingFor.why(), id);
     }
 
     /// Whether it has taken over the cumulative update from that rollout, after an undo.

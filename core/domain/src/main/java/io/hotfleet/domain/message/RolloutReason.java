@@ -135,4 +135,10 @@ public enum RolloutReason implements MessageCode {
     public Wording wording() {
         return wording;
     }
+
+    /// Whether a reason is the missing approval of another rollout, which has work for the same unit.
+    public static boolean isOtherApproval(Message reason, String rollout) {
+        return reason.is(APPROVAL_AWAITED)
+                && !reason.arguments().getFirst().toString().equals(rollout);
+    }
 }

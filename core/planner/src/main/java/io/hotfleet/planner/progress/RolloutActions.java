@@ -4,6 +4,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.Action;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
@@ -140,7 +141,7 @@ public record RolloutActions(Rollout rollout, RolloutProgress progress, FleetPla
         if (proceeds(state)) {
             found.add(action(ActionKind.PAUSE).deciding(false));
             found.add(action(ActionKind.EXPEDITE).deciding(false));
-            if (waitsFor(WaitCode.APPROVAL)) {
+            if (waitsForOwnApproval()) {
                 found.add(action(ActionKind.APPROVE));
             }
         }
@@ -175,6 +176,14 @@ public record RolloutActions(Rollout rollout, RolloutProgress progress, FleetPla
             found.add(action(ActionKind.OFFER).deciding(false));
         }
         return found;
+    }
+
+    private boolean waitsForOwnApproval() {
+        Waiting waiting = rollout.waiting();
+        return waiting != null
+                && waiting.code() == WaitCode.APPROVAL
+                && !RolloutReason.isOtherApproval(
+                        waiting.message(), rollout.key().id().value());
     }
 
     /// A harmed machine of another product or month has to be accepted in that rollout.

@@ -5,7 +5,6 @@ import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
-import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.decision.Health;
 import io.hotfleet.planner.machine.AwaitedGuests;
 import io.hotfleet.planner.machine.Command;
@@ -25,8 +24,6 @@ import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.selection.CumulativeChoice;
 import io.hotfleet.planner.unit.Unit;
-import io.hotfleet.planner.unit.UnitSnapshot;
-import io.hotfleet.planner.wait.Decision;
 import io.hotfleet.planner.wait.Evidence;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
@@ -128,7 +125,7 @@ public record UnitProgress(
     }
 
     /// Adds why a hotpatch without a build number waits for an earlier one, if it does.
-    private Message withBuildHint(Message reason) {
+    Message withBuildHint(Message reason) {
         if (!(offer instanceof Offer.OutOfBand fix)) {
             return reason;
         }
@@ -165,21 +162,7 @@ public record UnitProgress(
 
     /// What the unit waits for, given that its ring is open and it has machines to update.
     public Waiting waiting() {
-        UnitSnapshot snapshot = facts.snapshot();
-        Optional<Obstacle> held = held();
-        if (held.isPresent()) {
-            return Waiting.until(held.get().code(), held.get().message(), reader.ends(facts, held.get()));
-        }
-        Command open = snapshot.state().open();
-        if (open != null) {
-            return Waiting.until(WaitCode.NODE_REPORT, snapshot.awaited(), reader.deadline(open));
-        }
-        return switch (reader.decide(facts)) {
-            case Decision.Wait(long until, WaitCode code) -> timed(code, until);
-            case Decision.Rest unused -> resting();
-            case Decision.Act unused -> Waiting.NEXT_ROUND;
-            case Decision.Hold unused -> Waiting.NEXT_ROUND;
-        };
+        return new UnitWait(this).find();
     }
 
     /// What is wrong with the first of its unhealthy machines.
@@ -262,14 +245,14 @@ public record UnitProgress(
                 .or(() -> sparingFreeze(member));
     }
 
-    private Optional<FreezeCalendar.Period> sparingFreeze(Member member) {
+    Optional<FreezeCalendar.Period> sparingFreeze(Member member) {
         return Expedite.sparingFreeze(
                         rollout.rings().expedite(), reader.plan().freezes(), unit().ring(), reader.minute())
                 .filter(unused -> needsRestart(member));
     }
 
     /// The freezes that the machine's next step in this rollout may not pass.
-    private FreezeCalendar freezes(Member member) {
+    FreezeCalendar freezes(Member member) {
         Expedite expedite = reader.gates().expedite(rollout.key().id().value(), member.number());
         long passed = expedite == null ? 0 : expedite.freezesPassed(needsRestart(member), reader.minute());
         String has = facts.snapshot().node(member.number()).kb();
@@ -283,55 +266,6 @@ public record UnitProgress(
         List<Member> members = new ArrayList<>(unit().members());
         members.removeIf(member -> !member.product().equals(rollout.key().product()));
         return members;
-    }
-
-    private Waiting timed(WaitCode code, long until) {
-        String name = unit().name();
-        return switch (code) {
-            case WINDOW ->
-                Waiting.until(
-                        code,
-                        members().stream()
-                                .flatMap(member -> freezes(member)
-                                        .delaying(unit().window(), unit().ring(), reader.minute(), until)
-                                        .or(() -> sparingFreeze(member))
-                                        .stream())
-                                .findFirst()
-                                .map(FreezeCalendar.Period::why)
-                                .orElseGet(() -> WaitText.WINDOW_AWAITED.of(name)),
-                        until);
-            case RETRY -> Waiting.until(code, WaitText.RETRY_DUE.of(Minutes.instant(until)), until);
-            case CLUSTER_SOAK -> Waiting.until(code, WaitText.CLUSTER_SOAK.of(name), until);
-            default ->
-                new Waiting(
-                        code,
-                        (rollout.state().undoes() ? WaitText.EXTERNAL_REMOVAL : WaitText.EXTERNAL_INSTALLATION)
-                                .of(name),
-                        null);
-        };
-    }
-
-    private Waiting resting() {
-        for (Member member : members()) {
-            for (OtherLedger.Entry update : owedOthers(member)) {
-                if (update.retryAt() > reader.minute()) {
-                    return Waiting.until(
-                            WaitCode.RETRY, WaitText.RETRY.of(update.kb(), member.name()), update.retryAt());
-                }
-            }
-        }
-        for (Node node : facts.snapshot().nodes()) {
-            Node.Failure failure = node.failure();
-            if (failure != null && !failure.exhausted() && failure.retryAt() > reader.minute()) {
-                return Waiting.until(
-                        WaitCode.RETRY,
-                        WaitText.RETRY.of(
-                                failure.action().label(failure.update()),
-                                unit().member(node.machine()).name()),
-                        failure.retryAt());
-            }
-        }
-        return new Waiting(WaitCode.OTHER_ROLLOUT, withBuildHint(WaitText.OTHER_ROLLOUT.of(unit().name())), null);
     }
 
     /// False if the month has two rollouts, and the machine belongs to the other one. One that has moved on to a later

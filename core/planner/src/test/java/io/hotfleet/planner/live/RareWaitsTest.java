@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.fleet.Action;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
@@ -188,8 +189,7 @@ class RareWaitsTest extends FleetStory {
         assertThat(status(FEBRUARY)).isEqualTo("HELD UNHEALTHY_PEER");
 
         assertThat(rolloutsOffered("UNHEALTHY_PEER", ActionKind.ACCEPT)).containsExactly(OLDER_FEBRUARY);
-        assertThat(RolloutActions.of(fleet.context(), rollout(FEBRUARY), fleet.rollouts())
-                        .decisions())
+        assertThat(decisions(FEBRUARY))
                 .as("the rollout that waits has nobody to accept")
                 .isEmpty();
     }
@@ -267,6 +267,43 @@ class RareWaitsTest extends FleetStory {
     }
 
     @Test
+    void eachRolloutOfAMixedClusterOffersOnlyAnApprovalThatItLacks() {
+        create(APPROVAL);
+        cluster("c", 3);
+        older("old-1", "c");
+        settle();
+
+        for (String id : List.of(FEBRUARY, OLDER_FEBRUARY)) {
+            assertThat(rollout(id).waiting().reason()).isEqualTo(id + " waits for its approval");
+            assertThat(decisions(id)).containsExactly(ActionKind.APPROVE);
+        }
+
+        switchOff("c-3");
+        fleet.approve(new RolloutId(FEBRUARY));
+        work();
+
+        assertThat(rollout(FEBRUARY).waiting().reason()).isEqualTo(OLDER_FEBRUARY + " waits for its approval");
+        assertThat(decisions(FEBRUARY)).isEmpty();
+        assertThat(decisions(OLDER_FEBRUARY)).containsExactly(ActionKind.APPROVE);
+    }
+
+    @Test
+    void anUndoNamesItsMachineThatIsDownInsteadOfWhatHoldsTheNextMonth() {
+        create();
+        cluster("c", 3);
+        settle();
+        finish("c-1");
+        steer(FEBRUARY).undo();
+        switchOff("c-1");
+        releaseMarch();
+        settle(MONTH);
+
+        assertThat(status(MARCH)).isEqualTo("HELD SUSPECTED_UPDATE");
+        assertThat(status(FEBRUARY)).isEqualTo("UNDOING NODE_DOWN");
+        assertThat(rollout(FEBRUARY).waiting().reason()).contains("c-1", HOTPATCH);
+    }
+
+    @Test
     void anOtherUpdateThatIsReportedAfterARestoreIsNotInstalledAgain() {
         create("'otherUpdates': 'install'");
         servers("web", 1);
@@ -324,6 +361,12 @@ class RareWaitsTest extends FleetStory {
                 .flatMap(one -> one.actions().stream())
                 .filter(action -> action.kind() == kind)
                 .map(action -> action.names().get("rollout"))
+                .toList();
+    }
+
+    private List<ActionKind> decisions(String id) {
+        return RolloutActions.of(fleet.context(), rollout(id), fleet.rollouts()).decisions().stream()
+                .map(Action::kind)
                 .toList();
     }
 

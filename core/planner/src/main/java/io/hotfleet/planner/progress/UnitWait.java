@@ -1,0 +1,138 @@
+package io.hotfleet.planner.progress;
+
+import io.hotfleet.domain.fleet.FreezeCalendar;
+import io.hotfleet.domain.message.WaitText;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.machine.Node;
+import io.hotfleet.planner.machine.OtherLedger;
+import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.rollout.Waiting;
+import io.hotfleet.planner.unit.Unit;
+import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.wait.Decision;
+import io.hotfleet.planner.wait.Obstacle;
+import io.hotfleet.planner.wait.WaitCode;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Finds what one unit waits for in one rollout.
+@NullMarked
+final class UnitWait {
+    private final UnitProgress progress;
+    private final UnitReader reader;
+    private final UnitReader.Facts facts;
+    private final Unit unit;
+
+    UnitWait(UnitProgress progress) {
+        this.progress = progress;
+        this.reader = progress.reader();
+        this.facts = progress.facts();
+        this.unit = facts.snapshot().unit();
+    }
+
+    Waiting find() {
+        UnitSnapshot snapshot = facts.snapshot();
+        Optional<Obstacle> held = progress.held().map(this::forItsRollout);
+        if (held.isPresent()) {
+            return Waiting.until(held.get().code(), held.get().message(), reader.ends(facts, held.get()));
+        }
+        Command open = snapshot.state().open();
+        if (open != null) {
+            return Waiting.until(WaitCode.NODE_REPORT, snapshot.awaited(), reader.deadline(open));
+        }
+        return switch (reader.decide(facts)) {
+            case Decision.Wait(long until, WaitCode code) -> timed(code, until);
+            case Decision.Rest unused -> resting();
+            case Decision.Act unused -> Waiting.NEXT_ROUND;
+            case Decision.Hold unused -> Waiting.NEXT_ROUND;
+        };
+    }
+
+    /// A unit has one obstacle for all its rollouts, which may concern only another month's or product's update.
+    private Obstacle forItsRollout(Obstacle shared) {
+        if (progress.rollout().state().undoes()) {
+            return removalsWhenBack().orElse(shared);
+        }
+        Offer offer = progress.offer();
+        if (offer == null || shared.code() != WaitCode.APPROVAL) {
+            return shared;
+        }
+        return facts.restraints()
+                .missingApproval(offer, reader.in().policy())
+                .map(own -> new Obstacle(WaitCode.APPROVAL, own))
+                .orElse(shared);
+    }
+
+    /// Empty unless all the machines that have the undone update are down, and none of them has a command.
+    private Optional<Obstacle> removalsWhenBack() {
+        List<Member> remaining =
+                progress.members().stream().filter(progress::hasUndoneUpdate).toList();
+        if (progress.isCommanded() || !remaining.stream().allMatch(this::isDown)) {
+            return Optional.empty();
+        }
+        return remaining.stream().findFirst().flatMap(first -> progress.rollout()
+                .undoneKb(reader.plan())
+                .map(kb -> new Obstacle(WaitCode.NODE_DOWN, WaitText.REMOVES_WHEN_BACK.of(first.name(), kb))));
+    }
+
+    private boolean isDown(Member member) {
+        Node node = facts.snapshot().node(member.number());
+        return !node.online() && !node.marks().restartsWithHost();
+    }
+
+    private Waiting timed(WaitCode code, long until) {
+        String name = unit.name();
+        return switch (code) {
+            case WINDOW ->
+                Waiting.until(
+                        code,
+                        progress.members().stream()
+                                .flatMap(member -> progress
+                                        .freezes(member)
+                                        .delaying(unit.window(), unit.ring(), reader.minute(), until)
+                                        .or(() -> progress.sparingFreeze(member))
+                                        .stream())
+                                .findFirst()
+                                .map(FreezeCalendar.Period::why)
+                                .orElseGet(() -> WaitText.WINDOW_AWAITED.of(name)),
+                        until);
+            case RETRY -> Waiting.until(code, WaitText.RETRY_DUE.of(Minutes.instant(until)), until);
+            case CLUSTER_SOAK -> Waiting.until(code, WaitText.CLUSTER_SOAK.of(name), until);
+            default ->
+                new Waiting(
+                        code,
+                        (progress.rollout().state().undoes()
+                                        ? WaitText.EXTERNAL_REMOVAL
+                                        : WaitText.EXTERNAL_INSTALLATION)
+                                .of(name),
+                        null);
+        };
+    }
+
+    private Waiting resting() {
+        for (Member member : progress.members()) {
+            for (OtherLedger.Entry update : progress.owedOthers(member)) {
+                if (update.retryAt() > reader.minute()) {
+                    return Waiting.until(
+                            WaitCode.RETRY, WaitText.RETRY.of(update.kb(), member.name()), update.retryAt());
+                }
+            }
+        }
+        for (Node node : facts.snapshot().nodes()) {
+            Node.Failure failure = node.failure();
+            if (failure != null && !failure.exhausted() && failure.retryAt() > reader.minute()) {
+                return Waiting.until(
+                        WaitCode.RETRY,
+                        WaitText.RETRY.of(
+                                failure.action().label(failure.update()),
+                                unit.member(node.machine()).name()),
+                        failure.retryAt());
+            }
+        }
+        return new Waiting(
+                WaitCode.OTHER_ROLLOUT, progress.withBuildHint(WaitText.OTHER_ROLLOUT.of(unit.name())), null);
+    }
+}
