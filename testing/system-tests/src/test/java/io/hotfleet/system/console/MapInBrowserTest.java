@@ -96,6 +96,7 @@ class MapInBrowserTest {
         page.navigate("/fleets/mapped/rollouts");
 
         assertThat(page.url()).endsWith("/fleets/mapped");
+        page.locator("#rollouts .month").waitFor();
         assertThat(page.innerText("#rollouts")).contains("January 2025", "Windows Server 2025");
     }
 
