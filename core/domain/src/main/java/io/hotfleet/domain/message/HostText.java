@@ -35,7 +35,6 @@ public enum HostText implements MessageCode {
     PEER_OF_GUEST_PAUSED(
             "{0} is paused, and another node of {1} runs on this host",
             "{0} ist angehalten, und ein anderer Knoten von {1} läuft auf diesem Host"),
-    RUNS_ON_THIS_HOST("it runs on this host", "er läuft auf diesem Host"),
     IS_THE_HOST("it is the host of this machine", "er ist der Host dieses Computers"),
     SHARES_SERVICE("both restarts affect {0}", "beide Neustarts betreffen {0}"),
     SHARES_ORDER(

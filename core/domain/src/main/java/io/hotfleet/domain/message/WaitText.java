@@ -134,7 +134,7 @@ public enum WaitText implements MessageCode {
     CLUSTER_SOAK_UNTIL("{0} is in its soak time until {1}", "{0} ist bis {1} in der Beobachtungszeit"),
     CLUSTER_SOAK("{0} is in its soak time between two nodes", "{0} ist in der Beobachtungszeit zwischen zwei Knoten"),
     // Related machines and the order
-    RESTARTS_TOGETHER("{0} would restart at the same time, and {1}", "{0} würde gleichzeitig neu starten, und {1}"),
+    WOULD_RESTART_TOO("would restart at the same time", "würde gleichzeitig neu starten"),
     RESTARTS_FIRST("{0} restarts first, and {1}", "{0} startet zuerst neu, und {1}"),
     RELATED_MACHINE("{0} {1}, and {2}", "{0} {1}, und {2}"),
     IS_BEING_UPDATED("is being updated", "wird gerade aktualisiert"),

@@ -260,14 +260,6 @@ public final class HostedMachines {
         return orderStakes.getOrDefault(machine, List.of());
     }
 
-    /// Whether the restart of one machine takes down a side of an order, and that of the other its other side.
-    public boolean areOrdered(int machine, int other) {
-        return orderStakes(machine).stream()
-                .flatMap(stake -> stake.others().stream())
-                .filter(place -> !carries(machine, place.machine()))
-                .anyMatch(place -> place.machine() == other || carries(other, place.machine()));
-    }
-
     /// A service from which the restart of either machine takes a participant, and that cannot spare both.
     public Optional<Service> sharedService(int machine, int other) {
         List<Service> theirs = stakes(other).stream().map(Stake::service).toList();

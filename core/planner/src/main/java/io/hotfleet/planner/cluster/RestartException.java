@@ -94,7 +94,7 @@ public enum RestartException {
         return !hasOtherHost || onlyTakesTurns || policy.allowsOutageOf(service.name());
     }
 
-    private boolean applies(Absence absence, Relation relation, Circumstances known) {
+    public boolean applies(Absence absence, Relation relation, Circumstances known) {
         boolean isWithHost = absence == Absence.WITH_HOST || absence == Absence.LATE_WITH_HOST;
         return switch (this) {
             case PAUSE_OF_ANOTHER_CLUSTER -> absence == Absence.PAUSED && !relation.takesRoles();

@@ -5,10 +5,11 @@ import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.Placements;
 import io.hotfleet.planner.cluster.Service;
 import io.hotfleet.planner.cluster.ServiceMap;
-import io.hotfleet.planner.machine.Command;
-import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.Member;
-import io.hotfleet.planner.machine.Node;
+import io.hotfleet.planner.restart.Availability;
+import io.hotfleet.planner.restart.RelatedMachines;
+import io.hotfleet.planner.restart.RestartRules;
+import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.topology.Topology;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// The services of a live fleet as they stand now: where their members run, and what is down.
 ///
@@ -31,7 +33,8 @@ import java.util.function.UnaryOperator;
 public record PresentServices(Topology topology, ServiceMap map, Set<Integer> down, Set<Integer> failedWitnesses) {
     /// This reads the whole fleet.
     ///
-    /// @param neverSeen the names of the machines without an agent, which are down only if their host says so
+    /// @param neverSeen the names of the machines without an agent, which are down only if their host is, or says
+    // so
     public static PresentServices of(FleetTransaction in, Set<String> neverSeen) {
         LiveContext context = in.context();
         Topology topology = context.topology();
@@ -42,17 +45,15 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
         placements.guests().forEach(guest -> units.add(guest.host().unit()));
         Set<Integer> down = new TreeSet<>();
         Set<Integer> failedWitnesses = new TreeSet<>();
-        for (UnitSnapshot unit : context.load(units).values()) {
+        Map<Integer, UnitSnapshot> snapshots = context.load(units);
+        Availability availability = availability(context, snapshots, neverSeen);
+        for (UnitSnapshot unit : snapshots.values()) {
             for (Member member : unit.unit().members()) {
-                Node node = unit.node(member.number());
-                boolean isAway = neverSeen.contains(member.name())
-                        ? placements.isReportedStopped(member.number())
-                        : (!node.online() || node.isOutsideCluster() || node.isPaused());
-                if (isAway && !restartsOnTime(context, unit, node)) {
+                if (availability.isOutOfService(unit, member.number(), context.minute())) {
                     down.add(member.number());
                 }
             }
-            if (unit.cluster() != null && unit.cluster().outages().hasFailedWitness()) {
+            if (unit.cluster() != null && availability.hasFailedWitness(unit)) {
                 failedWitnesses.add(unit.unit().number());
             }
         }
@@ -70,15 +71,22 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
         return new PresentServices(topology, map, Set.of(), Set.of());
     }
 
-    private static boolean restartsOnTime(LiveContext in, UnitSnapshot unit, Node node) {
-        Command open = unit.state().open();
-        HostOutage withHost = node.marks().hostOutage();
-        return (withHost != null && withHost.isOnTime())
-                || (open != null
-                        && open.restart()
-                        && open.machine() == node.machine()
-                        && in.minute()
-                                <= open.expectedEnd(in.plan().definition().assumptions()));
+    /// Holds, slots and withdrawn commands take no machine out of service, so they are not read.
+    private static Availability availability(LiveContext in, Map<Integer, UnitSnapshot> units, Set<String> neverSeen) {
+        Set<Integer> unseen = in.topology()
+                .machines()
+                .filter(member -> neverSeen.contains(member.name()))
+                .map(Member::number)
+                .collect(Collectors.toSet());
+        RelatedMachines related = new RelatedMachines(in.topology().dependencies(), units::get);
+        return new RestartRules(
+                        in.plan().definition(),
+                        Restraints.NONE,
+                        related,
+                        Set.of(),
+                        unseen,
+                        in.patience().grace())
+                .availability();
     }
 
     /// A clustered guest has left a node if it runs while that is down, or if only another node of the cluster reports

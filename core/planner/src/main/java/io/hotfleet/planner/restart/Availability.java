@@ -14,8 +14,10 @@ import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 /// for a reason. No restart rule reads silence, pauses, cluster membership, hosts' lists, restores, fences or
 /// resynchronisation anywhere else. It does not know who asks; [io.hotfleet.planner.cluster.RestartException] does.
 @NullMarked
-record Availability(RestartRules rules) {
+public record Availability(RestartRules rules) {
+    /// Doubts and turns are not among them.
+    private static final Set<Absence> OUT_OF_SERVICE =
+            EnumSet.of(Absence.DOWN, Absence.HOST_DOWN, Absence.STOPPED, Absence.OUTSIDE_CLUSTER, Absence.PAUSED);
 
     /// @param state says so: as a clause without a subject if [#isClause], and otherwise as a sentence
     /// @param again when time alone may end it; or NEVER
@@ -31,6 +36,10 @@ record Availability(RestartRules rules) {
     record Fact(Absence absence, Message state, long again, long expected) {
         Fact(Absence absence, Message state) {
             this(absence, state, Minutes.NEVER, 0);
+        }
+
+        boolean isRestartOnTime(long minute) {
+            return absence == Absence.WITH_HOST || (absence == Absence.RESTARTING && minute <= expected);
         }
 
         boolean isClause() {
@@ -73,6 +82,9 @@ record Availability(RestartRules rules) {
         if (outage != null && outage.holdsPartners() && !hostsOf(machine).isEmpty()) {
             facts.add(withHost(outage, name(unit, machine)));
         }
+        if (isHostGranted(machine)) {
+            facts.add(withGrantedHost(unit, machine));
+        }
         if (isNeverSeen(machine)) {
             addWithoutAgent(unit, machine, facts);
         } else {
@@ -87,6 +99,13 @@ record Availability(RestartRules rules) {
                     .ifPresent(why -> facts.add(new Fact(Absence.WITHDRAWN, why)));
         }
         return facts;
+    }
+
+    /// Whether the machine is known not to serve, other than for a restart that is on time.
+    public boolean isOutOfService(UnitSnapshot unit, int machine, long minute) {
+        List<Fact> facts = of(unit, machine, minute);
+        return facts.stream().anyMatch(fact -> OUT_OF_SERVICE.contains(fact.absence()))
+                && facts.stream().noneMatch(fact -> fact.isRestartOnTime(minute));
     }
 
     private void addReported(UnitSnapshot unit, Node node, List<Fact> facts) {
@@ -127,6 +146,9 @@ record Availability(RestartRules rules) {
 
     /// Null unless the machine has permission to restart.
     private @Nullable Fact restart(UnitSnapshot unit, Node node, long minute) {
+        if (isGranted(node.machine())) {
+            return new Fact(Absence.RESTARTING, WaitText.WOULD_RESTART_TOO.of());
+        }
         Command open = unit.state().open();
         if (rules.related().isStepped()) {
             // A step learns the end of a command ahead of time, and keeps it only as the time of the whole unit.
@@ -156,6 +178,9 @@ record Availability(RestartRules rules) {
     }
 
     private boolean isInClaimedTurn(UnitSnapshot unit, Node node, boolean mayRestart, long minute) {
+        if (isGranted(node.machine()) || isHostGranted(node.machine())) {
+            return !rules.related().dependencies().claimedNodes(node.machine()).isEmpty();
+        }
         if (node.marks().first(Mark.ClaimTurn.class) == null) {
             return false;
         }
@@ -171,9 +196,16 @@ record Availability(RestartRules rules) {
     /// Null unless the machine is away with its own host, so that it cannot begin any work.
     @Nullable
     Fact awayWithOwnHost(UnitSnapshot unit, int machine) {
+        if (isHostGranted(machine)) {
+            return withGrantedHost(unit, machine);
+        }
         HostOutage outage = unit.node(machine).marks().hostOutage();
         boolean isAway = outage != null && (outage.isOnTime() || outage.phase() == HostOutage.Phase.HOST_DOWN);
         return outage != null && isAway ? withHost(outage, name(unit, machine)) : null;
+    }
+
+    private static Fact withGrantedHost(UnitSnapshot unit, int guest) {
+        return new Fact(Absence.WITH_HOST, HostText.HOST_RESTARTS.of(name(unit, guest)));
     }
 
     private static Fact withHost(HostOutage outage, String guest) {
@@ -189,6 +221,9 @@ record Availability(RestartRules rules) {
     /// Null if the machine has no work, or has been silent for longer than any work allows.
     @Nullable
     Work workOf(UnitSnapshot unit, int machine) {
+        if (isGranted(machine)) {
+            return new Work(0, Minutes.NEVER, true);
+        }
         Marks marks = unit.node(machine).marks();
         if (marks.has(Mark.Kind.SILENT)) {
             return null;
@@ -231,7 +266,7 @@ record Availability(RestartRules rules) {
 
     /// Whether an agent has reported that the cluster's witness is not online. A witness that is down with the machine
     /// that hosts it is the absence of that machine.
-    boolean hasFailedWitness(UnitSnapshot cluster) {
+    public boolean hasFailedWitness(UnitSnapshot cluster) {
         return cluster.cluster().quorum().witness()
                 && cluster.cluster().outages().hasFailedWitness();
     }
@@ -259,6 +294,16 @@ record Availability(RestartRules rules) {
     /// False if the machine is down, silent or has never been seen.
     boolean isInTouch(Node node) {
         return node.online() && !isSilent(node.machine()) && !isNeverSeen(node.machine());
+    }
+
+    private boolean isGranted(int machine) {
+        return !rules.granted().isEmpty() && rules.granted().contains(machine);
+    }
+
+    private boolean isHostGranted(int guest) {
+        return !rules.granted().isEmpty()
+                && hostsOf(guest).stream()
+                        .anyMatch(carried -> isGranted(carried.host().machine()));
     }
 
     private boolean isNeverSeen(int machine) {

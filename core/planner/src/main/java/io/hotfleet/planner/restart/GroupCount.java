@@ -6,13 +6,11 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Absence;
 import io.hotfleet.planner.cluster.Absence.Urgency;
 import io.hotfleet.planner.cluster.Service;
-import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.restart.Availability.Fact;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -117,21 +115,5 @@ final class GroupCount {
                 busy.stream().mapToLong(absent -> absent.fact().again()).min().orElseThrow();
         return Refusal.turn(
                 awaited.refusal().obstacle().message(), again, awaited.fact().expected());
-    }
-
-    /// Why the restart may not join those of other machines in one request; empty if it may.
-    Optional<Message> conflictWith(List<Member> others) {
-        int room = roomLeft();
-        for (Member other : others) {
-            List<Partner> lost = available.stream()
-                    .filter(partner -> partner.goesDownWith(other.number()))
-                    .toList();
-            room -= lost.size();
-            if (room < 0 && !lost.isEmpty()) {
-                return Optional.of(WaitText.RESTARTS_TOGETHER.of(
-                        other.name(), lost.getFirst().link().why()));
-            }
-        }
-        return Optional.empty();
     }
 }

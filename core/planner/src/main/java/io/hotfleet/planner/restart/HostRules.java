@@ -118,21 +118,6 @@ public record HostRules(RestartRules rules) {
         return work != null && work.isUnderWay() && work.overdue() <= minute ? work.overdue() : Minutes.NEVER;
     }
 
-    /// Why two machines of one request may not go down together; empty if no host keeps them apart.
-    public Optional<Message> conflict(Member member, Member other) {
-        if (hosts().carries(member.number(), other.number())) {
-            return Optional.of(HostText.RUNS_ON_THIS_HOST.of());
-        }
-        if (hosts().carries(other.number(), member.number())) {
-            return Optional.of(HostText.IS_THE_HOST.of());
-        }
-        if (hosts().areOrdered(member.number(), other.number())) {
-            return Optional.of(HostText.SHARES_ORDER.of());
-        }
-        return hosts().sharedService(member.number(), other.number())
-                .map(service -> HostText.SHARES_SERVICE.of(service.name()));
-    }
-
     private List<Place> guests(Member host) {
         List<Place> guests = new ArrayList<>();
         List<Integer> numbers = new ArrayList<>();

@@ -1,7 +1,5 @@
 package io.hotfleet.planner.restart;
 
-import io.hotfleet.domain.message.Message;
-import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.Dependencies.Link;
 import io.hotfleet.planner.cluster.HostedMachines;
@@ -13,7 +11,6 @@ import io.hotfleet.planner.unit.UnitSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -114,14 +111,6 @@ public final class RelatedMachines {
         }
         units.prefetch(found.stream().map(Dependencies.Place::unit).toList());
         return found;
-    }
-
-    /// Why two machines may not go down together; empty if they may.
-    public Optional<Message> conflict(Member member, Member other) {
-        return dependencies
-                .link(member.number(), other.number())
-                .or(() -> dependencies.link(other.number(), member.number()))
-                .map(link -> WaitText.RESTARTS_TOGETHER.of(other.name(), link.why()));
     }
 
     /// The [#links] without the members of groups with limits, of which a restart needs only some.

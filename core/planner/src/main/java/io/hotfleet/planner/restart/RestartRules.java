@@ -1,6 +1,5 @@
 package io.hotfleet.planner.restart;
 
-import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
@@ -10,7 +9,6 @@ import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param silent machines that count as down although their state does not show it yet
 /// @param neverSeen machines whose state is unknown, because they have never sent a heartbeat
+/// @param granted machines that the same request has been granted slots for, which are not stored yet
 /// @param graceMinutes how long after its expected end the work of a host or a guest is overdue
 @NullMarked
 public record RestartRules(
@@ -28,7 +27,18 @@ public record RestartRules(
         RelatedMachines related,
         Set<Integer> silent,
         Set<Integer> neverSeen,
+        Set<Integer> granted,
         long graceMinutes) {
+    public RestartRules(
+            FleetDefinition fleet,
+            Restraints restraints,
+            RelatedMachines related,
+            Set<Integer> silent,
+            Set<Integer> neverSeen,
+            long graceMinutes) {
+        this(fleet, restraints, related, silent, neverSeen, Set.of(), graceMinutes);
+    }
+
     /// For units that are considered without their related machines.
     public static RestartRules alone(FleetDefinition fleet, Restraints restraints) {
         return alone(fleet, restraints, 0);
@@ -73,14 +83,6 @@ public record RestartRules(
         return !unit.unit().cluster() && (member == null || !related.concerns(member.number()));
     }
 
-    /// Why the limits of a group keep the machine from going down together with others; empty if they do not.
-    public Optional<Message> conflictOfLimits(UnitSnapshot unit, Member member, List<Member> others, long minute) {
-        return new RestartCheck(this, unit, member, minute)
-                .counts().stream()
-                        .flatMap(count -> count.conflictWith(others).stream())
-                        .findFirst();
-    }
-
     /// Whether the machine's command or slot is within its time, or is still being carried out.
     public boolean isAtWork(UnitSnapshot unit, int machine, long minute) {
         Availability.Work work = availability().workOf(unit, machine);
@@ -103,7 +105,7 @@ public record RestartRules(
         return new HostRules(this);
     }
 
-    Availability availability() {
+    public Availability availability() {
         return new Availability(this);
     }
 

@@ -29,7 +29,7 @@ import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +44,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Decides one request for slots: all are granted, or none. A machine that asks again is judged again, and keeps the
-/// slot that it has if it is refused.
+/// Decides one request for slots: all are granted, or none. Each machine is judged with the earlier ones counted as
+/// restarting. A machine that asks again is judged again, and keeps the slot that it has if it is refused.
 ///
 /// @param span the fleet's minutes that have to lie in the maintenance windows
 /// @param until the end of the lease, in real time
@@ -191,7 +191,7 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
 
     private Result judge(SlotRules rules, List<SlotCandidate> candidates) {
         Map<Integer, RestartSlot> granted = new LinkedHashMap<>();
-        List<SlotCandidate> related = new ArrayList<>();
+        Set<Integer> goingDown = new HashSet<>();
         for (SlotCandidate who : candidates) {
             AgentStep step = who.step();
             Optional<Obstacle> stop =
@@ -200,24 +200,22 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
                 return new Withdrawn(who.name(), stop.get());
             }
             Optional<RestartSlot> before = rules.restraints().slot(who.unit());
-            boolean isRelated = who.member() != null
-                    && in.topology().dependencies().hasMachine(who.member().number());
             Optional<Obstacle> refusal = Optional.ofNullable(
                             granted.get(who.unit().number()))
                     .map(other -> slot(
                             WaitText.SLOT_OF_PEER.of(other.machine(), who.unit().name())))
-                    .or(() -> isRelated ? conflict(rules, who, related) : Optional.empty())
                     .or(() -> taken(who, before))
                     .or(() -> tooOld(who, before))
                     .or(() -> before.isEmpty()
                             ? handedBack(rules.units().get(who.unit().number()))
                             : Optional.empty())
-                    .or(() -> rules.refusal(who, holder, span));
+                    .or(() -> rules.refusal(who, holder, span, goingDown));
             if (refusal.isPresent()) {
                 return new Refused(who.name(), refusal.get());
             }
-            if (isRelated) {
-                related.add(who);
+            Member member = who.member();
+            if (member != null && rules.takesDown(who, holder)) {
+                goingDown.add(member.number());
             }
             Instant since = before.filter(slot -> slot.holder().equals(holder))
                     .map(RestartSlot::granted)
@@ -234,10 +232,6 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
         return down > budget
                 ? new Refused(candidates.getFirst().name(), slot(WaitText.TOO_MANY_SLOTS.of(down, budget)))
                 : new Granted(granted);
-    }
-
-    private Optional<Obstacle> conflict(SlotRules rules, SlotCandidate who, List<SlotCandidate> earlier) {
-        return rules.conflict(who, earlier, span.start()).map(reason -> new Obstacle(WaitCode.RELATED_MACHINE, reason));
     }
 
     /// A machine's slot passes to another holder only when its time is over.

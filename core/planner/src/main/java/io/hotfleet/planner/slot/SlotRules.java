@@ -61,12 +61,13 @@ record SlotRules(
     /// Why the machine may not go down; empty if it may.
     ///
     /// @param span the fleet's minutes that have to lie in the unit's window
-    Optional<Obstacle> refusal(SlotCandidate who, String holder, MaintenanceWindow.Span span) {
+    /// @param granted the numbers of the machines that go down for the same request
+    Optional<Obstacle> refusal(SlotCandidate who, String holder, MaintenanceWindow.Span span, Set<Integer> granted) {
         Optional<UnitSnapshot> unit = Optional.ofNullable(units.get(who.unit().number()));
         boolean started = unit.map(snapshot -> snapshot.state().open()).isPresent()
                 && restraints.slot(who.unit()).isPresent();
         Optional<Obstacle> refusal = holdOrFreeze(who, holder, span, started)
-                .or(() -> unit.flatMap(snapshot -> others(snapshot, who, holder, span.start())))
+                .or(() -> unit.flatMap(snapshot -> others(snapshot, who, holder, span.start(), granted)))
                 .or(() -> unit.flatMap(this::block))
                 .or(() -> unit.filter(unused -> who.step() == AgentStep.CHECK_WINDOW)
                         .flatMap(snapshot -> planner().overrun(snapshot, span.start())));
@@ -121,12 +122,10 @@ record SlotRules(
         return holds.hold(who.unit(), who.member(), policy())
                 .map(as(holds.holdCode()))
                 .or(() -> freeze(who, holder, span, started))
-                .or(() -> takesGuestsDown(who, holder)
-                        ? restartRules().hosts().holdOnGuest(who.member())
-                        : Optional.empty());
+                .or(() -> takesDown(who, holder) ? restartRules().hosts().holdOnGuest(who.member()) : Optional.empty());
     }
 
-    private boolean takesGuestsDown(SlotCandidate who, String holder) {
+    boolean takesDown(SlotCandidate who, String holder) {
         return who.member() != null
                 && !RestartSlot.staysUp(
                         holder, units.get(who.unit().number()).state().open());
@@ -165,7 +164,7 @@ record SlotRules(
         long end = Math.max(span.end(), span.start() + Math.max(1, Math.ceilDiv(seconds, 60)));
         Optional<Obstacle> own =
                 freezes.during(who.unit().ring(), span.start(), end).map(WaitReasons::frozen);
-        return own.isPresent() || !takesGuestsDown(who, holder)
+        return own.isPresent() || !takesDown(who, holder)
                 ? own
                 : restartRules()
                         .hosts()
@@ -199,40 +198,27 @@ record SlotRules(
                 : Optional.empty();
     }
 
-    /// Why a machine of the fleet may not go down together with earlier ones of its request; empty if it may.
-    Optional<Message> conflict(SlotCandidate who, List<SlotCandidate> earlier, long minute) {
-        if (earlier.isEmpty()) {
-            return Optional.empty();
-        }
-        List<Member> others = earlier.stream().map(SlotCandidate::member).toList();
-        return earlier.stream()
-                .flatMap(other -> conflict(who, other).stream())
-                .findFirst()
-                .or(() ->
-                        restartRules().conflictOfLimits(units.get(who.unit().number()), who.member(), others, minute));
-    }
-
-    private Optional<Message> conflict(SlotCandidate who, SlotCandidate other) {
-        return related().conflict(who.member(), other.member()).or(() -> restartRules()
-                .hosts()
-                .conflict(who.member(), other.member())
-                .map(why -> WaitText.RESTARTS_TOGETHER.of(other.name(), why)));
-    }
-
-    private Optional<Obstacle> others(UnitSnapshot snapshot, SlotCandidate who, String holder, long minute) {
+    private Optional<Obstacle> others(
+            UnitSnapshot snapshot, SlotCandidate who, String holder, long minute, Set<Integer> granted) {
         Command open = snapshot.state().open();
         if (open != null
                 && (who.member() == null || open.machine() != who.member().number())) {
             return Optional.of(new Obstacle(WaitCode.NODE_REPORT, snapshot.awaited()));
         }
         boolean staysUp = RestartSlot.staysUp(holder, open);
+        RestartRules rules = restartRules(granted);
         return staysUp
-                ? Optional.ofNullable(restartRules().obstacleToHotpatch(snapshot, who.member(), minute))
-                : Optional.ofNullable(restartRules().refusal(snapshot, who.member(), minute));
+                ? Optional.ofNullable(rules.obstacleToHotpatch(snapshot, who.member(), minute))
+                : Optional.ofNullable(rules.refusal(snapshot, who.member(), minute));
     }
 
     private RestartRules restartRules() {
-        return new RestartRules(known.plan().definition(), restraints, related(), silent, neverSeen, graceMinutes);
+        return restartRules(Set.of());
+    }
+
+    private RestartRules restartRules(Set<Integer> granted) {
+        return new RestartRules(
+                known.plan().definition(), restraints, related(), silent, neverSeen, granted, graceMinutes);
     }
 
     private UnitDecider planner() {

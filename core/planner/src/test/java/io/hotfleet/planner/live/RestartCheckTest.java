@@ -8,10 +8,15 @@ import static io.hotfleet.planner.live.SmallEstate.PARTNER;
 import static io.hotfleet.planner.live.SmallEstate.THIRD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.planner.cluster.Absence;
+import io.hotfleet.planner.cluster.RestartException;
 import io.hotfleet.planner.live.SmallEstate.Layout;
 import io.hotfleet.planner.live.SmallEstate.State;
+import io.hotfleet.planner.wait.Obstacle;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +25,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Brings each layout of [SmallEstate] into every combination of its machines' states, and requests a restart of the
 /// guest and of its host, as a command and as a slot. The expected answers follow docs/clusters.md and docs/hosts.md.
+/// [RestartCase] has further questions, with the reasons of their refusals.
 class RestartCheckTest {
+    private static final Set<Layout> ENUMERATED = EnumSet.range(Layout.CLUSTER, Layout.GROUP_WITHOUT_SPARE_MEMBER);
     private static final Set<State> OF_HOSTS =
             EnumSet.of(State.UP, State.RESTARTING, State.OVERDUE, State.DOWN, State.SILENT, State.NEVER_SEEN);
     private static final Set<State> OF_NODES = EnumSet.range(State.UP, State.PAUSED);
@@ -34,6 +44,9 @@ class RestartCheckTest {
     private static final Map<Question, Boolean> ANSWERS = new LinkedHashMap<>();
 
     private static final List<Question> DISAGREEMENTS = new ArrayList<>();
+
+    /// The absences and exceptions that have decided an answer alone.
+    private static final Set<Enum<?>> DECIDING_RULES = new HashSet<>();
 
     /// @param asking the guest or its host
     private record Question(Layout layout, Map<String, State> states, String asking) {
@@ -86,7 +99,8 @@ class RestartCheckTest {
         AN_ABSENT_SIDE_OF_AN_ORDER_HOLDS_NO_HOST,
         A_CLAIMANT_HOLDS_THE_NODES_ONLY_DURING_ITS_TURN,
         A_FARM_SPARES_AS_MANY_MEMBERS_AS_ITS_LIMITS_ALLOW,
-        A_PROPOSED_GROUP_IGNORES_A_MEMBER_THAT_WAS_NEVER_SEEN;
+        A_PROPOSED_GROUP_IGNORES_A_MEMBER_THAT_WAS_NEVER_SEEN,
+        NO_ROLE_MOVES_TO_A_PAUSED_NODE_OF_ANOTHER_CLUSTER;
 
         boolean covers(Question question, String name) {
             State state = question.of(name);
@@ -136,6 +150,8 @@ class RestartCheckTest {
                     layout == Layout.PROPOSED_PAIR
                             && state == State.NEVER_SEEN
                             && (itsHost == State.UP || itsHost == State.NEVER_SEEN);
+                case NO_ROLE_MOVES_TO_A_PAUSED_NODE_OF_ANOTHER_CLUSTER ->
+                    layout == Layout.GUEST_HOSTS_WITNESS && state == State.PAUSED && !isWithHost;
             };
         }
 
@@ -169,7 +185,7 @@ class RestartCheckTest {
 
     @BeforeAll
     static void askEverything() {
-        for (Layout layout : Layout.values()) {
+        for (Layout layout : ENUMERATED) {
             for (Map<String, State> states : combinations(layout)) {
                 ask(new Question(layout, states, HOST));
                 if (states.get(GUEST) != State.DOWN) {
@@ -177,11 +193,15 @@ class RestartCheckTest {
                 }
             }
         }
+        RestartCase.all()
+                .forEach(one ->
+                        DECIDING_RULES.addAll(one.estate().grounds(one.asking()).decidingRules()));
     }
 
     private static void ask(Question question) {
         SmallEstate estate = new SmallEstate(question.layout(), question.states());
         if (estate.isReached()) {
+            DECIDING_RULES.addAll(estate.grounds(question.asking()).decidingRules());
             boolean slot = estate.getsSlot(question.asking());
             boolean command = estate.getsCommand(question.asking());
             ANSWERS.put(question, slot || command);
@@ -232,9 +252,10 @@ class RestartCheckTest {
 
     @Test
     void everyStateIsReachedAndEveryAllowanceIsUsed() {
-        assertThat(ANSWERS.keySet().stream()
-                        .flatMap(question -> question.states().values().stream())
-                        .distinct())
+        Stream<Map<String, State>> asked = Stream.concat(
+                ANSWERS.keySet().stream().map(Question::states),
+                RestartCase.all().stream().map(RestartCase::states));
+        assertThat(asked.flatMap(states -> states.values().stream()).distinct())
                 .containsExactlyInAnyOrder(State.values());
         for (Allowance allowance : Allowance.values()) {
             assertThat(answered(true).anyMatch(question -> question.doubts().stream()
@@ -242,6 +263,64 @@ class RestartCheckTest {
                     .as(allowance.name())
                     .isTrue();
         }
+    }
+
+    @Test
+    void everyAbsenceAndEveryExceptionDecidesAnAnswerAlone() {
+        assertThat(DECIDING_RULES).contains(Absence.values()).contains(RestartException.values());
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.hotfleet.planner.live.RestartCase#all")
+    void everyOtherRuleDecidesAndGivesItsReason(RestartCase question) {
+        SmallEstate estate = question.estate();
+        boolean isPermitted = question.expected().equals(RestartCase.PERMITTED);
+
+        assertThat(estate.isReached()).isTrue();
+        assertThat(estate.grounds(question.asking())
+                        .refusal()
+                        .map(Obstacle::reason)
+                        .orElse(RestartCase.PERMITTED))
+                .contains(question.expected());
+        assertThat(estate.getsSlot(question.asking())).isEqualTo(isPermitted);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRequestForSeveralMachinesIsGrantedOnlyIfTheyWouldGetTheirSlotsOneAfterAnother(Layout layout) {
+        for (State third : EnumSet.of(State.UP, State.DOWN)) {
+            boolean hasThird = new SmallEstate(layout, Map.of()).machines().contains(THIRD);
+            Map<String, State> states = hasThird ? Map.of(THIRD, third) : Map.of();
+            SmallEstate atOnce = new SmallEstate(layout, states);
+            for (String[] machines : ordersOfThree(atOnce.machines())) {
+                SmallEstate inTurn = new SmallEstate(layout, states);
+                for (int count = 1; count <= machines.length; count++) {
+                    boolean isGranted = inTurn.takesSlot(machines[count - 1]);
+                    String[] request = Arrays.copyOf(machines, count);
+
+                    assertThat(atOnce.getsSlot(request))
+                            .as("%s with %s", List.of(request), states)
+                            .isEqualTo(isGranted);
+                    if (!isGranted) {
+                        break;
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<String[]> ordersOfThree(List<String> machines) {
+        List<String[]> orders = new ArrayList<>();
+        for (String first : machines) {
+            for (String second : machines) {
+                for (String last : machines) {
+                    if (Stream.of(first, second, last).distinct().count() == 3) {
+                        orders.add(new String[] {first, second, last});
+                    }
+                }
+            }
+        }
+        return orders;
     }
 
     @Test
@@ -268,8 +347,9 @@ class RestartCheckTest {
     }
 
     private static boolean isCovered(Question question) {
-        return question.doubts().stream().allMatch(name -> Stream.of(Allowance.values())
-                .anyMatch(allowance -> allowance.covers(question, name)));
+        return !question.layout().lacksSpare()
+                && question.doubts().stream().allMatch(name -> Stream.of(Allowance.values())
+                        .anyMatch(allowance -> allowance.covers(question, name)));
     }
 
     private static boolean hasAllowanceOfHost(Question question) {
@@ -310,7 +390,7 @@ class RestartCheckTest {
                 states.put(GUEST, EnumSet.of(State.UP, State.DOWN, State.OUTSIDE_CLUSTER));
                 states.put(CLUSTER, EnumSet.of(State.UP, State.WITNESS_FAILED, State.RESYNCHRONISING));
             }
-            case CLAIMED_CLUSTER, GUEST_CLAIMS, PARTNER_CLAIMS -> states.put(PARTNER, OF_NODES);
+            case CLAIMED_CLUSTER, GUEST_CLAIMS, PARTNER_CLAIMS, GUEST_HOSTS_WITNESS -> states.put(PARTNER, OF_NODES);
             case REPORTED_GROUP -> states.put(GUEST, EnumSet.of(State.UP, State.DOWN));
             case GROUP_WITHOUT_HEARTBEATS -> {
                 states.put(PARTNER, without(OF_SERVERS, State.SILENT, State.NEVER_SEEN));
@@ -322,7 +402,7 @@ class RestartCheckTest {
                 states.put(
                         THIRD,
                         EnumSet.of(State.UP, State.RESTARTING, State.DOWN, State.DOWN_FOR_A_DAY, State.NEVER_SEEN));
-            case WITNESS_HOST, PARTNER_COMES_FIRST, PARTNER_COMES_LATER, PROPOSED_PAIR -> {}
+            default -> {}
         }
         return states;
     }

@@ -9,10 +9,12 @@ import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.restart.RestartGrounds;
 import io.hotfleet.planner.slot.SlotCandidate;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.state.LiveContext;
@@ -20,8 +22,10 @@ import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.unit.UnitStore;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// A fleet of four or five machines that real reports and requests have brought into a given state. `guest` runs on
 /// `host`, and its `partner` on `other-host`. Some layouts have a physical `third`.
@@ -34,6 +38,8 @@ final class SmallEstate extends HostStory {
 
     /// The guest's cluster, which has a state of its own.
     static final String CLUSTER = "sql";
+
+    private static final Quorum.Mode STATIC_QUORUM = new Quorum.Mode(false, false);
 
     enum Layout {
         /// Two nodes with a cloud witness and a storage pool.
@@ -59,7 +65,29 @@ final class SmallEstate extends HostStory {
         FARM,
         /// The same with `minAvailable: 2`, which is the stricter limit.
         TWO_OF_THREE,
-        PROPOSED_PAIR;
+        PROPOSED_PAIR,
+        /// The partner and the third machine are the nodes, and the guest hosts their witness.
+        GUEST_HOSTS_WITNESS,
+        /// The same with static quorum, and only one node has a vote.
+        WITNESS_WITHOUT_SPARE_VOTE,
+        /// Two nodes with static quorum and no witness.
+        NODES_WITHOUT_SPARE_VOTE,
+        /// Two nodes with a storage pool and no witness.
+        POOL_WITHOUT_SPARE_VOTE,
+        /// [#TWO_OF_THREE] after the third machine has left the fleet.
+        GROUP_WITHOUT_SPARE_MEMBER,
+        /// A group of the guest and the partner.
+        PAIR,
+        /// The same, but both run on the guest's host.
+        PAIR_ON_ONE_HOST,
+        /// [#CONTROLLERS] without `failureGate: auto`.
+        CONTROLLERS_WITHOUT_GATE;
+
+        /// Whether the guest's restart would stop a service although everything else is up.
+        boolean lacksSpare() {
+            return EnumSet.range(WITNESS_WITHOUT_SPARE_VOTE, GROUP_WITHOUT_SPARE_MEMBER)
+                    .contains(this);
+        }
 
         boolean isReported() {
             return this == REPORTED_GROUP || this == GROUP_WITHOUT_HEARTBEATS;
@@ -87,7 +115,12 @@ final class SmallEstate extends HostStory {
         OUTSIDE_CLUSTER,
         PAUSED,
         WITNESS_FAILED,
-        RESYNCHRONISING
+        RESYNCHRONISING,
+        ON_HOLD,
+        /// [#OVERDUE], and its agent has reported that the work has begun.
+        STILL_INSTALLING,
+        /// A host has completed a restart, and its guest has not sent a heartbeat since.
+        JUST_RESTARTED
     }
 
     private final Layout layout;
@@ -112,12 +145,27 @@ final class SmallEstate extends HostStory {
         return reached;
     }
 
-    boolean getsSlot(String machine) {
+    /// Asks for all machines in one request, and changes nothing.
+    boolean getsSlot(String... machines) {
         LiveContext in = fleet.context();
         MaintenanceWindow.Span span = new MaintenanceWindow.Span(in.minute(), in.minute());
-        SlotCandidate who = SlotCandidate.of(in.topology(), in.topology().machine(number(machine)));
-        return new SlotGrants(in, "cau", span, now.plusSeconds(3_600)).judge(List.of(who))
-                instanceof SlotGrants.Granted;
+        List<SlotCandidate> candidates = Stream.of(machines)
+                .map(machine -> SlotCandidate.of(in.topology(), in.topology().machine(number(machine))))
+                .toList();
+        return new SlotGrants(in, "cau", span, now.plusSeconds(3_600)).judge(candidates) instanceof SlotGrants.Granted;
+    }
+
+    /// This changes the state.
+    boolean takesSlot(String machine) {
+        return slot(machine, "cau").equals("GRANTED");
+    }
+
+    RestartGrounds grounds(String machine) {
+        return new RestartGrounds(fleet.context(), number(machine));
+    }
+
+    List<String> machines() {
+        return fleet.context().topology().machines().map(Member::name).toList();
     }
 
     /// This changes the state.
@@ -143,14 +191,29 @@ final class SmallEstate extends HostStory {
                 add(null, PARTNER);
                 declare(PARTNER, Quorum.Mode.DEFAULT, GUEST, THIRD);
             }
-            case REPORTED_GROUP, GROUP_WITHOUT_HEARTBEATS -> {
+            case GUEST_HOSTS_WITNESS -> {
+                add(null, GUEST);
+                declare(GUEST, Quorum.Mode.DEFAULT, PARTNER, THIRD);
+            }
+            case WITNESS_WITHOUT_SPARE_VOTE -> {
+                add(null, GUEST);
+                declare(new ClusterSpec(
+                        CLUSTER, true, null, null, List.of(PARTNER, THIRD), List.of(THIRD), GUEST, STATIC_QUORUM));
+            }
+            case NODES_WITHOUT_SPARE_VOTE -> declareWithoutWitness(STATIC_QUORUM);
+            case POOL_WITHOUT_SPARE_VOTE -> declareWithoutWitness(new Quorum.Mode(true, true));
+            case GROUP_WITHOUT_SPARE_MEMBER -> {
+                limit(new LimitsBody(2, 2, null), GUEST, PARTNER, THIRD);
+                fleet.remove(number(THIRD));
+            }
+            case REPORTED_GROUP, GROUP_WITHOUT_HEARTBEATS, PAIR, PAIR_ON_ONE_HOST -> {
                 add(null, GUEST, PARTNER);
                 fleet.register(new MachineGroup("web", MachineGroup.Kind.GENERAL, List.of(GUEST, PARTNER)));
             }
             case FARM -> limit(new LimitsBody(2, null, null), GUEST, PARTNER, THIRD);
             case TWO_OF_THREE -> limit(new LimitsBody(2, 2, null), GUEST, PARTNER, THIRD);
             case PROPOSED_PAIR -> limit(new LimitsBody("50%", null, true), GUEST, PARTNER);
-            case CONTROLLERS -> {
+            case CONTROLLERS, CONTROLLERS_WITHOUT_GATE -> {
                 roles = List.of("domain-controller");
                 add(null, GUEST, PARTNER, THIRD);
             }
@@ -171,9 +234,11 @@ final class SmallEstate extends HostStory {
             }
         }
         if (!layout.isReported()) {
-            List<Placement> placements = List.of(
-                    Placement.on(HOST, List.of(GUEST), List.of()),
-                    Placement.on(OTHER_HOST, List.of(PARTNER), List.of()));
+            List<Placement> placements = layout == Layout.PAIR_ON_ONE_HOST
+                    ? List.of(Placement.on(HOST, List.of(GUEST, PARTNER), List.of()))
+                    : List.of(
+                            Placement.on(HOST, List.of(GUEST), List.of()),
+                            Placement.on(OTHER_HOST, List.of(PARTNER), List.of()));
             fleet.setPolicy(fleet.model().plan().definition().policy().with(PolicySetting.PLACEMENTS, placements));
         }
         list(HOST, GUEST, states.get(GUEST) != State.DOWN);
@@ -190,8 +255,16 @@ final class SmallEstate extends HostStory {
     }
 
     private void declare(String witnessHost, Quorum.Mode mode, String... nodes) {
-        fleet.register(new ClusterSpec(CLUSTER, true, null, null, List.of(nodes), List.of(), witnessHost, mode));
-        add(CLUSTER, nodes);
+        declare(new ClusterSpec(CLUSTER, true, null, null, List.of(nodes), List.of(), witnessHost, mode));
+    }
+
+    private void declare(ClusterSpec cluster) {
+        fleet.register(cluster);
+        add(CLUSTER, cluster.nodes().toArray(String[]::new));
+    }
+
+    private void declareWithoutWitness(Quorum.Mode mode) {
+        declare(new ClusterSpec(CLUSTER, false, null, null, List.of(GUEST, PARTNER), List.of(), null, mode));
     }
 
     private void limit(LimitsBody limits, String... members) {
@@ -214,8 +287,13 @@ final class SmallEstate extends HostStory {
 
     private boolean passADay() {
         boolean permitted = in(State.OVERDUE).stream().allMatch(machine -> getsCommand(machine) && begins(machine));
+        for (String machine : in(State.STILL_INSTALLING)) {
+            permitted &= getsCommand(machine);
+            answer(machine, Outcome.PROGRESS, "installing");
+        }
         in(State.DOWN_FOR_A_DAY).forEach(this::switchOff);
-        if (states.containsValue(State.OVERDUE) || states.containsValue(State.DOWN_FOR_A_DAY)) {
+        if (Stream.of(State.OVERDUE, State.STILL_INSTALLING, State.DOWN_FOR_A_DAY)
+                .anyMatch(states::containsValue)) {
             settle();
             settle(Duration.ofHours(25));
         }
@@ -238,19 +316,29 @@ final class SmallEstate extends HostStory {
 
     private boolean permit() {
         boolean permitted = in(State.RESTARTING).stream().allMatch(machine -> getsCommand(machine) && begins(machine));
-        permitted &= in(State.HOLDS_SLOT).stream()
-                .allMatch(machine -> slot(machine, "cau").equals("GRANTED"));
+        permitted &= in(State.HOLDS_SLOT).stream().allMatch(this::takesSlot);
         for (String machine : in(State.WITHDRAWN)) {
             permitted &= getsCommand(machine);
             requests().cancel(machine, "operator");
         }
+        permitted &= in(State.JUST_RESTARTED).stream().allMatch(this::restartsWithoutItsGuest);
         // A restore withdraws even the commands that have begun.
         return permitted
                 && in(State.OVERDUE).stream().allMatch(this::hasCommand)
                 && in(State.HOTPATCHING).stream().allMatch(this::hasCommand);
     }
 
+    private boolean restartsWithoutItsGuest(String host) {
+        if (!getsCommand(host)) {
+            return false;
+        }
+        silent.add(GUEST);
+        finish(host);
+        return true;
+    }
+
     private void fail() {
+        in(State.ON_HOLD).forEach(this::hold);
         in(State.OUTSIDE_CLUSTER).forEach(node -> report(node, Outcome.PROGRESS, null, ReportMeaning.OUTSIDE_CLUSTER));
         in(State.PAUSED).forEach(node -> report(node, Outcome.PROGRESS, null, ReportMeaning.PAUSED));
         if (states.get(CLUSTER) == State.WITNESS_FAILED) {

@@ -1,4 +1,4 @@
-package io.hotfleet.planner.steps;
+package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,26 +15,26 @@ import java.util.Set;
 /// its pool, or takes a second machine of a group down. It shares no code with the planner. The figures come from
 /// Microsoft's "Understanding cluster and pool quorum" and "Behavior of Dynamic Witness".
 final class OutageOracle {
-    private final StoredFleet.Spec spec;
+    private final RandomEstate.Facts facts;
     private final List<Down> restarts = new ArrayList<>();
     private final List<Down> outages = new ArrayList<>();
     private final Map<String, Long> offlineSince = new HashMap<>();
 
     private record Down(String machine, long from, long to) {}
 
-    OutageOracle(StoredFleet.Spec spec) {
-        this.spec = spec;
+    OutageOracle(RandomEstate.Facts facts) {
+        this.facts = facts;
     }
 
-    void restart(int machine, long from, long to) {
-        restarts.add(new Down(name(machine), from, to));
+    void restart(String machine, long from, long to) {
+        restarts.add(new Down(machine, from, to));
     }
 
-    void reach(int machine, boolean online, long minute) {
+    void reach(String machine, boolean online, long minute) {
         if (!online) {
-            offlineSince.putIfAbsent(name(machine), minute);
-        } else if (offlineSince.containsKey(name(machine))) {
-            outages.add(new Down(name(machine), offlineSince.remove(name(machine)), minute));
+            offlineSince.putIfAbsent(machine, minute);
+        } else if (offlineSince.containsKey(machine)) {
+            outages.add(new Down(machine, offlineSince.remove(machine), minute));
         }
     }
 
@@ -49,16 +49,14 @@ final class OutageOracle {
                     down.add(other.machine());
                 }
             }
-            for (MachineGroup group : spec.groups()) {
+            for (MachineGroup group : facts.groups()) {
                 if (group.machines().contains(restart.machine())) {
                     assertThat(group.machines().stream().filter(down::contains))
                             .as("outage: the machines of group %s that are down at %s", group.name(), restart)
                             .hasSize(1);
                 }
             }
-            if (spec.definition().policy().coordinated()) {
-                spec.clusters().forEach(cluster -> check(cluster, restart, down));
-            }
+            facts.clusters().forEach(cluster -> check(cluster, restart, down));
         }
     }
 
@@ -91,9 +89,5 @@ final class OutageOracle {
                     .as("outage: pool of %s at %s, with %s down", cluster, restart, down)
                     .isLessThanOrEqualTo(survived);
         }
-    }
-
-    private String name(int machine) {
-        return spec.machines().get(machine - 1).name();
     }
 }
