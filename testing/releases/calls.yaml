@@ -378,6 +378,20 @@ calls:
     ignore: [/body/]
     files: {fleet.yaml: "fleet: compat\nservers: [{name: a, kb: KB5048667}]\n"}
 
+  # ---- groups with limits, services, and a server's state
+  - {call: patch-service PUT /api/v1/fleets/compat-farm, since: 9, body: {strategy: CUMULATIVE, clock: {at: 2025-02-11T17:00:00Z, factor: 0}}}
+  - call: patch-service PUT /api/v1/fleets/compat-farm/machines
+    since: 9
+    body:
+      - {machine: web-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: web-2, product: windows-server-2025, kb: KB5050009}
+      - {machine: web-3, product: windows-server-2025, kb: KB5050009}
+  - {call: patch-service PUT /api/v1/fleets/compat-farm/groups, since: 9, body: [{group: shop, machines: [web-1, web-2, web-3], maxUnavailable: 2, minAvailable: 1}]}
+  - {call: patch-service POST /api/v1/fleets/compat-farm/machine-edits, since: 9, body: {machines: [web-1, web-2, web-3], runsOn: esx-1}}
+  - {call: patch-service GET /api/v1/fleets/compat-farm/groups, since: 9}
+  - {call: patch-service GET /api/v1/fleets/compat-farm/services, since: 9}
+  - {call: patch-service DELETE /api/v1/fleets/compat-farm, since: 9}
+
   # ---- node-simulator
   - {call: node-simulator PUT /api/v1/fleets/compat, body: {seed: 11, from: 2025-07-09T02:00:00Z, nodes: [{names: 'web-[1-3]', kb: KB5062553}]}}
   - {call: node-simulator PUT /api/v1/fleets/compat, note: another body, body: {nodes: [{names: other}]}}

@@ -739,7 +739,8 @@ write:
       - {machine: hv-3, product: windows-server-2025, kb: KB5050009}
       - {machine: web-1, product: windows-server-2025, kb: KB5051987}
       - {machine: web-2, product: windows-server-2025, kb: KB5051987}
-  - {call: patch-service GET /api/v1/fleets/claimed/problems, since: 7, until: {/body/items/1/kind: CLUSTER_CLAIMED}}
+  # The two claims follow the exploited vulnerability and the hold.
+  - {call: patch-service GET /api/v1/fleets/claimed/problems, since: 7, until: {/body/items/3/id: webcl}}
   - {call: patch-service POST /api/v1/fleets/claimed/machine-edits, since: 7, body: {machines: [web-1, web-2], claims: DISMISS}}
   - {call: patch-service DELETE /api/v1/fleets/claimed/holds/setup, since: 7}
   - {call: patch-service PUT /api/v1/fleets/claimed/clock, since: 7, body: {factor: 60}}
@@ -838,6 +839,146 @@ write:
         lab-1,Windows Server 2025,Sa 22:00-04:00 UTC,,South,In service,,
         old-1,Windows Server 2025,Sa 22:00-04:00 UTC,,South,Mothballed,,
   - {call: patch-service PUT /api/v1/fleets/mapped/holds/migration, since: 8, body: {machine: fs-2, reason: migration, letRingsContinue: true}}
+
+  # groups with limits: two of the farm's servers and one broker have a command
+  - {call: patch-service PUT /api/v1/fleets/limited, since: 9, body: {strategy: CUMULATIVE, clock: {at: 2025-02-11T19:00:00Z, factor: 0}}}
+  - {call: patch-service PUT /api/v1/fleets/limited/holds/setup, since: 9, body: {reason: setup}}
+  - call: patch-service PUT /api/v1/fleets/limited/machines
+    since: 9
+    body:
+      - {machine: mq-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: mq-2, product: windows-server-2025, kb: KB5050009}
+      - {machine: mq-3, product: windows-server-2025, kb: KB5050009}
+      - {machine: web-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: web-2, product: windows-server-2025, kb: KB5050009}
+      - {machine: web-3, product: windows-server-2025, kb: KB5050009}
+      - {machine: web-4, product: windows-server-2025, kb: KB5050009}
+  - call: patch-service PUT /api/v1/fleets/limited/groups
+    since: 9
+    body:
+      - {group: brokers, machines: [mq-1, mq-2, mq-3], maxUnavailable: 2, minAvailable: 2}
+      - {group: shop, machines: [web-1, web-2, web-3, web-4], maxUnavailable: 50%, proposed: true}
+  - {call: patch-service DELETE /api/v1/fleets/limited/holds/setup, since: 9}
+  - {call: patch-service PUT /api/v1/fleets/limited/clock, since: 9, body: {factor: 60}}
+  - {call: patch-service GET /api/v1/fleets/limited/changes, since: 9, until: {/body/items/2: '*'}}
+  - {call: patch-service PUT /api/v1/fleets/limited/clock, since: 9, body: {factor: 0}}
+
+  # plain REST calls, without a policy, windows or heartbeats: in the middle of a rollout, and paused on the real clock
+  - {call: patch-service PUT /api/v1/fleets/plain, since: 9, body: {strategy: CUMULATIVE, clock: {at: 2025-02-11T19:00:00Z, factor: 0}}}
+  - {call: patch-service PUT /api/v1/fleets/plain/holds/setup, since: 9, body: {reason: setup}}
+  - {call: patch-service PUT /api/v1/fleets/plain/clusters, since: 9, body: [{cluster: sql, nodes: [sql-1, sql-2, sql-3]}]}
+  - call: patch-service PUT /api/v1/fleets/plain/machines
+    since: 9
+    body:
+      - {machine: app-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: dc-1, product: windows-server-2025, kb: KB5050009, roles: [domain-controller]}
+      - {machine: dc-2, product: windows-server-2025, kb: KB5050009, roles: [domain-controller]}
+      - {machine: sql-1, product: windows-server-2025, kb: KB5050009, cluster: sql}
+      - {machine: sql-2, product: windows-server-2025, kb: KB5050009, cluster: sql}
+      - {machine: sql-3, product: windows-server-2025, kb: KB5050009, cluster: sql}
+  - {call: patch-service DELETE /api/v1/fleets/plain/holds/setup, since: 9}
+  - {call: patch-service PUT /api/v1/fleets/plain/clock, since: 9, body: {factor: 60}}
+  - {call: patch-service GET /api/v1/fleets/plain/changes, since: 9, until: {/body/items/3: '*'}}
+  - {call: patch-service PUT /api/v1/fleets/plain/clock, since: 9, body: {factor: 0}}
+  - {call: patch-service PUT /api/v1/fleets/plain-real, since: 9, body: {strategy: HOTPATCH}}
+  - {call: patch-service POST /api/v1/fleets/plain-real/pause, since: 9, body: {reason: recording}}
+  - {call: licensing-service PUT /api/v1/fleets/plain-real, since: 9, body: {}}
+  - call: licensing-service PUT /api/v1/fleets/plain-real/machines
+    since: 9
+    body:
+      - {machine: app-1, facts: {product: windows-server-2025, kb: KB5126646}}
+      - {machine: dc-1, facts: {product: windows-server-2025, kb: KB5126646, roles: [domain-controller], domain: corp.example}}
+      - {machine: dc-2, facts: {product: windows-server-2025, kb: KB5126646, roles: [domain-controller], domain: shop.example}}
+  - {call: patch-service PUT /api/v1/fleets/plain-real/clusters, since: 9, body: [{cluster: sql, witness: file-share, nodes: [sql-1, sql-2]}]}
+  - call: patch-service PUT /api/v1/fleets/plain-real/machines
+    since: 9
+    body:
+      - {machine: app-1, product: windows-server-2025, kb: KB5126646, window: {day: saturday, start: '22:00', hours: 6, zone: UTC}}
+      - {machine: dc-1, product: windows-server-2025, kb: KB5126646, roles: [domain-controller]}
+      - {machine: dc-2, product: windows-server-2025, kb: KB5126646, roles: [domain-controller]}
+      - {machine: sql-1, product: windows-server-2025, kb: KB5126646, cluster: sql}
+      - {machine: sql-2, product: windows-server-2025, kb: KB5126646, cluster: sql}
+
+  # paused fleets from files: one without a policy, one that states each value that it could have omitted, and one with another installer
+  - run: apply unstated.yaml
+    since: 9
+    files:
+      unstated.yaml: |
+        fleet: unstated
+        defaults: {edition: standard, kb: KB5126646, window: {afterPatchTuesday: 4d, start: "22:00", hours: 6, zone: Europe/Berlin}}
+        clusters: [{name: sql, nodes: 2}]
+        servers:
+          - {name: "dc-[1-2]", roles: [domain-controller], domain: corp.example}
+          - {name: dc-3, roles: [domain-controller], domain: shop.example}
+          - {name: "web-[1-4]", roles: [web]}
+          - {name: "mq-[1-3]"}
+        neverTogether:
+          - {name: shop, machines: ["web-[1-4]"], maxUnavailable: 2}
+          - {name: brokers, machines: ["mq-[1-3]"], minAvailable: 2}
+  - run: apply stated.yaml --any-time
+    since: 9
+    files:
+      stated.yaml: |
+        fleet: stated
+        defaults: {edition: standard, kb: KB5126646}
+        clusters: [{name: sql, nodes: 2, witness: cloud}]
+        servers: [app-1]
+        policy:
+          rings: [{name: all, share: 100%}]
+          clusterSoak: 0m
+          whenLate: wait
+          healthFindings: warn
+          otherUpdates: report
+          knownIssues: warn
+  - run: apply external.yaml --any-time
+    since: 9
+    files:
+      external.yaml: |
+        fleet: external
+        defaults: {edition: standard, kb: KB5126646}
+        clusters: [{name: sql, nodes: 2, witness: cloud}]
+        servers: [{name: "dc-[1-2]", roles: [domain-controller]}]
+        policy: {installer: external}
+
+  # a paused fleet from the set-up, with answers about domains, pools, values and proposed groups
+  - run: init - --from company.csv --fleet company --zone Europe/Berlin --accept-proposals --column domain=Forest --column pool=Balancer --value Image:Gold=windows-server-2025 --column product=Image --decline-group names.file
+    since: 9
+    keep: {company: /body}
+    match: '(?s)(fleet: company.*)'
+    files:
+      company.csv: |
+        Server,Image,Role,Application,Forest,Balancer,Host,Patch group,Maintenance window
+        test-1,Gold,Web,Shop,corp.example,,esx-1,Test,Wed 19:00-23:00
+        dc-1,Gold,Domain controller,,corp.example,,esx-1,Wave 1,Sat 22:00-04:00
+        dc-2,Gold,Domain controller,,corp.example,,esx-2,Wave 2,Sun 22:00-04:00
+        dc-3,Gold,Domain controller,,shop.example,,esx-2,Wave 1,Sat 22:00-04:00
+        web-1,Gold,Web,Shop,corp.example,front,esx-1,Wave 1,Sat 22:00-04:00
+        web-2,Gold,Web,Shop,corp.example,front,esx-2,Wave 1,Sat 22:00-04:00
+        erp-blue,Gold,Application,ERP,corp.example,,esx-1,Wave 1,Sat 22:00-04:00
+        erp-green,Gold,Application,ERP,corp.example,,esx-2,Wave 2,Sun 22:00-04:00
+        file-1,Gold,,,corp.example,,esx-1,Wave 2,Sun 22:00-04:00
+        file-2,Gold,,,corp.example,,esx-2,Wave 2,Sun 22:00-04:00
+  - run: apply company.yaml company.csv
+    since: 9
+    files:
+      company.yaml: '${company}'
+      company.csv: |
+        Server,Image,Role,Application,Forest,Balancer,Host,Patch group,Maintenance window
+        test-1,Gold,Web,Shop,corp.example,,esx-1,Test,Wed 19:00-23:00
+        dc-1,Gold,Domain controller,,corp.example,,esx-1,Wave 1,Sat 22:00-04:00
+        dc-2,Gold,Domain controller,,corp.example,,esx-2,Wave 2,Sun 22:00-04:00
+        dc-3,Gold,Domain controller,,shop.example,,esx-2,Wave 1,Sat 22:00-04:00
+        web-1,Gold,Web,Shop,corp.example,front,esx-1,Wave 1,Sat 22:00-04:00
+        web-2,Gold,Web,Shop,corp.example,front,esx-2,Wave 1,Sat 22:00-04:00
+        erp-blue,Gold,Application,ERP,corp.example,,esx-1,Wave 1,Sat 22:00-04:00
+        erp-green,Gold,Application,ERP,corp.example,,esx-2,Wave 2,Sun 22:00-04:00
+        file-1,Gold,,,corp.example,,esx-1,Wave 2,Sun 22:00-04:00
+        file-2,Gold,,,corp.example,,esx-2,Wave 2,Sun 22:00-04:00
+  # what the console's forms send for a machine's ring, host and window, and for a policy
+  - {call: patch-service POST /api/v1/fleets/company/machine-edits, note: ring, since: 9, body: {machines: [file-1], ring: Wave-1}}
+  - {call: patch-service POST /api/v1/fleets/company/machine-edits, note: host, since: 9, body: {machines: [file-2], runsOn: esx-3}}
+  - {call: patch-service PUT /api/v1/fleets/company/machines/web-2/window, since: 9, body: {day: saturday, start: '23:00', hours: 5, zone: Europe/Berlin}}
+  - {call: patch-service PUT /api/v1/fleets/unstated/policy, since: 9, body: {deadlineMinutes: 20160}}
 
   # node-simulator: nodes with faults of their own
   - call: node-simulator PUT /api/v1/fleets/troubled
@@ -1052,6 +1193,26 @@ check:
   - {call: patch-service GET /api/v1/fleets/mapped/groups, since: 8, ignore: ['/body/items[]/down']}
   - {call: patch-service GET /api/v1/fleets/mapped/holds, since: 8}
   - {call: patch-service GET /api/v1/fleets/mapped/machines/fs-1/placement, since: 8}
+
+  - {call: patch-service GET /api/v1/fleets/limited/groups, since: 9}
+  - {call: patch-service GET /api/v1/fleets/limited/changes, since: 9}
+  - {call: patch-service GET /api/v1/fleets/plain/clusters, since: 9}
+  - {call: patch-service GET /api/v1/fleets/plain/machines, since: 9}
+  - {call: patch-service GET /api/v1/fleets/plain/changes, since: 9}
+  - {call: patch-service GET /api/v1/fleets/plain/policy, since: 9}
+  - {call: patch-service GET /api/v1/fleets/plain-real/policy, since: 9}
+  - {call: patch-service GET /api/v1/fleets/unstated/policy, since: 9}
+  - {call: patch-service GET /api/v1/fleets/stated/policy, since: 9}
+  - {call: patch-service GET /api/v1/fleets/external/policy, since: 9}
+  - {call: patch-service GET /api/v1/fleets/company/policy, since: 9}
+  - {call: patch-service GET /api/v1/fleets/plain-real, since: 9, ignore: [/body/at]}
+  - {call: patch-service GET /api/v1/fleets/plain-real/machines/app-1/window, since: 9}
+  - {call: licensing-service GET /api/v1/fleets/plain-real/machines, since: 9, ignore: ['/body/items[]/eligibility']}
+  - {call: licensing-service GET /api/v1/fleets/unstated/machines, since: 9, ignore: ['/body/items[]/eligibility']}
+  - {call: patch-service GET /api/v1/fleets/unstated/groups, since: 9, ignore: ['/body/items[]/down']}
+  - {call: patch-service GET /api/v1/fleets/company/groups, since: 9, ignore: ['/body/items[]/down']}
+  - {call: patch-service GET /api/v1/fleets/company/machines/file-2/placement, since: 9}
+  - {call: patch-service GET /api/v1/fleets/company/machines/web-2/window, since: 9}
 
   - {call: 'node-simulator GET /api/v1/fleets/faulty/nodes/test-1?at=2025-02-11T18:30:00Z', since: 5}
   - {call: 'node-simulator GET /api/v1/fleets/faulty/nodes/web-2?at=2025-02-11T18:30:00Z', since: 5}
