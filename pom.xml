@@ -4,7 +4,7 @@
 
   <groupId>io.hotfleet</groupId>
   <artifactId>hotfleet</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>Hotfleet</name>
   <description>Rehearses, rolls out and proves restart-free patching of server fleets with failover clusters.</description>
@@ -44,7 +44,7 @@
     <uses-programs>false</uses-programs>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <project.build.outputTimestamp>2026-12-26T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-05T14:39:40Z</project.build.outputTimestamp>
 
     <quarkus.platform.group-id>io.quarkus</quarkus.platform.group-id>
     <quarkus.platform.artifact-id>quarkus-bom</quarkus.platform.artifact-id>

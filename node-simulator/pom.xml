@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.hotfleet</groupId>
     <artifactId>hotfleet</artifactId>
-    <version>0.8.0</version>
+    <version>0.9.0</version>
   </parent>
 
   <artifactId>node-simulator</artifactId>
@@ -111,10 +111,6 @@
     <dependency>
       <groupId>io.hotfleet</groupId>
       <artifactId>rehearsal</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.hotfleet</groupId>
-      <artifactId>azure-refresh</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>

@@ -71,13 +71,11 @@ function Send-Condition([Collections.IDictionary] $Condition, [switch] $Force) {
     $json = ConvertTo-Json -InputObject $Condition -Depth 3 -Compress
     $gist = $json -replace 'Seconds":\d+'
     $last = Read-OptionalDocument 'condition'
-    if (($last.isUnsupported -or ($last.sent -ceq $gist -and -not $Force)) -and -not (Test-Elapsed $last.atMs $last.pauseMs)) { return }
+    if ($last.sent -ceq $gist -and -not $Force -and -not (Test-Elapsed $last.atMs $last.pauseMs)) { return }
     $answer = Invoke-PatchService PUT 'machines/{machine}/agent/condition' $json
-    # An earlier patch-service has no such route.
-    $isUnsupported = $answer.Status -in 403, 404, 405
-    if (-not $isUnsupported) { Assert-Accepted $answer }
-    $pauseMs = if ($isUnsupported -or $Condition.Contains('cloned')) { $HourMs } elseif ($Condition.Count) { $RetryMs } else { $DayMs }
-    Write-Document 'condition' @{ sent = $gist; atMs = Get-NowMs; pauseMs = $pauseMs; isUnsupported = $isUnsupported }
+    Assert-Accepted $answer
+    $pauseMs = if ($Condition.Contains('cloned')) { $HourMs } elseif ($Condition.Count) { $RetryMs } else { $DayMs }
+    Write-Document 'condition' @{ sent = $gist; atMs = Get-NowMs; pauseMs = $pauseMs }
     $answer.Body.acceptedRoles
 }
 

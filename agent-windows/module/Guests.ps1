@@ -29,8 +29,7 @@ function Read-GuestReport {
 
 function Send-GuestReport([string] $Json) {
     $answer = Invoke-PatchService PUT 'machines/{machine}/agent/guests' $Json
-    # An earlier patch-service has no such route.
-    if ($answer.Status -notin 403, 404, 405) { Assert-Accepted $answer }
+    Assert-Accepted $answer
     Invoke-Optional 'Recording the virtual machines' { Write-Document 'guests' @{ sent = $Json; atMs = Get-NowMs } }
 }
 

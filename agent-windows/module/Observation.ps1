@@ -106,20 +106,11 @@ function Save-UnsentSignal([string[]] $Signals) {
     if ($Signals) { Write-Document 'signals' @{ unsent = $Signals } } else { Remove-Document 'signals' }
 }
 
-# patch-service 0.3 rejects the parts that were added later. It would accept the leak counters, but take their fall after
-# a restart for harm.
-function ConvertTo-EarlierSignal([string] $Json) {
-    $part = '"(furtherEvents|incidental)":[\[{]("([^"\\]|\\.)*"|[^"\]}])*[\]}]'
-    $metric = '"(lsassPrivateBytes|tcpConnections)":[0-9][^,}]*'
-    $Json -creplace ",($part|$metric)" -creplace "(?<=\{)($part|$metric),?"
-}
-
 function Send-Signal {
     $unsent = @(Get-UnsentSignal)
     while ($unsent.Count) {
         $batch = "[$(($unsent | Select-Object -First $SignalsPerCallMax) -join ',')]"
         $answer = Invoke-PatchService POST 'signals' $batch
-        if ($answer.Status -in 400, 422) { $answer = Invoke-PatchService POST 'signals' (ConvertTo-EarlierSignal $batch) }
         if ($answer.Status -in 400, 413, 422) { Write-AgentLog WARN "Observations were rejected and are dropped: $($answer.Detail)" } else { Assert-Accepted $answer }
         $unsent = @($unsent | Select-Object -Skip $SignalsPerCallMax)
         Save-UnsentSignal $unsent

@@ -4,10 +4,9 @@
 $PolicyChecksMax = 20
 $CheckSecondsMax = 5
 
-# An earlier patch-service has no such route.
 function Get-PolicyCheck {
     $answer = Invoke-PatchService GET 'machines/{machine}/checks'
-    if ($answer.Status -ne 404) { (Get-Body $answer).checks | Where-Object { $_.tcp -or $_.http -match '^https?://' } | Select-Object -First $PolicyChecksMax }
+    (Get-Body $answer).checks | Where-Object { $_.tcp -or $_.http -match '^https?://' } | Select-Object -First $PolicyChecksMax
 }
 
 function Test-TcpPort([ipaddress] $Address, [int] $Port) {

@@ -47,7 +47,7 @@ function Send-PresentState([pscustomobject] $State, [string] $Restore) {
     $report = @{ machine = (Get-Setting).machine; seq = $State.seq; outcome = 'ONLINE'; state = $present; build = Get-WindowsBuild }
     $report.code = if ($fixed) { 'PRESENT_AND_FIXED' } else { 'PRESENT' }
     if ($kb) { $report.kb = $kb }
-    $answer = Submit-Report $report
+    $answer = Invoke-PatchService POST 'reports' @($report)
     $occasion = if ($Restore) { ', because patch-service was restored' }
     if ($answer.Body.type -eq 'urn:hotfleet:problem:report-refused' -or $answer.Status -in $RejectedStatuses) {
         Write-AgentLog WARN "patch-service rejected this machine's state, which will be stated again$occasion. $($answer.Body.detail)"

@@ -6,8 +6,6 @@ $ReasonCharactersMax = 255
 $ProbesMax = 20
 $ProbeStep = 1000
 $RejectedStatuses = 400, 413
-# Newest first, by the version of patch-service that added them.
-$LaterFields = @('installer'), @('errorCode'), @('code', 'build'), @('cause', 'offered')
 $SurveyEveryMs = $HourMs
 $RefusedAgainAfterMs = 24 * $HourMs
 $RefusedKeptMsMax = 35 * 24 * $HourMs
@@ -61,21 +59,6 @@ function Send-Probe($State) {
     throw "patch-service ignored $ProbesMax reports as outdated, up to sequence number $($State.seq)."
 }
 
-# patch-service rejects a report with a field or a code that is newer than itself.
-function Submit-Report([hashtable] $Report) {
-    $answer = Invoke-PatchService POST 'reports' @($Report)
-    foreach ($names in $LaterFields) {
-        if ($answer.Status -ne 400) { break }
-        $newer = @($names | Where-Object { $Report.ContainsKey($_) -or ($Report.others.$_ -ne $null) })
-        if (-not $newer.Count) { continue }
-        Write-AgentLog INFO "A report is sent again without '$newer', in case patch-service is older than the agent. $($answer.Body.detail)"
-        $newer | ForEach-Object { $Report.Remove($_) }
-        if ($Report.others) { $Report.others = @($Report.others | Select-Object kb, outcome, state) }
-        $answer = Invoke-PatchService POST 'reports' @($Report)
-    }
-    $answer
-}
-
 function Send-Report($State, $Item) {
     if (-not $Item.seq) {
         Send-Probe $State
@@ -93,7 +76,7 @@ function Send-Report($State, $Item) {
     if ($report.ContainsKey('offered')) { $report.offered = [string[]] @($report.offered -split ' ' -ne '') }
     if ($report.others) { $report.others = @($report.others | ForEach-Object { $_ }) }
     if ($report.outcome -notin 'RESTARTED', 'PROGRESS' -or -not $report.cause) { $report.Remove('cause') }
-    $answer = Submit-Report $report
+    $answer = Invoke-PatchService POST 'reports' @($report)
 
     if ($answer.Status -in $RejectedStatuses) {
         Write-AgentLog ERROR "This report was rejected and is set aside: $(ConvertTo-Json -InputObject $report -Depth 3 -Compress) $($answer.Detail)"

@@ -3,7 +3,7 @@
 # The self-test can take minutes, so all this runs without the lock. A job saves its start time first, which keeps the
 # following runs from starting it too.
 
-$AgentVersion = '0.8.0'
+$AgentVersion = '0.9.0'
 $DayMs = 24 * $HourMs
 $RetryMs = 10 * $MinuteMs
 $FailedSelfTestEveryMs = 4 * $HourMs

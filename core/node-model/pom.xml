@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.hotfleet</groupId>
     <artifactId>core</artifactId>
-    <version>0.8.0</version>
+    <version>0.9.0</version>
   </parent>
 
   <artifactId>node-model</artifactId>

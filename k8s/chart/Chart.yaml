@@ -2,6 +2,6 @@ apiVersion: v2
 name: hotfleet
 description: Checks, rehearses and rolls out restart-free updates for Windows servers and failover clusters.
 type: application
-version: 0.8.0
-appVersion: 0.8.0
+version: 0.9.0
+appVersion: 0.9.0
 kubeVersion: ">=1.27.0-0"

@@ -1,4 +1,4 @@
 # Images that are already on the nodes: ./hotfleet images --base none --postgres --console
 database:
   included:
-    image: hotfleet/postgres:0.8.0
+    image: hotfleet/postgres:0.9.0

@@ -5,12 +5,11 @@
 {{- fail (printf "ingress.host is also the host of %s; remove one of them" $name) }}
 {{- end }}
 {{- end }}
-{{- /* Each service removes its own prefix. The command of version 0.2.0 calls the other paths without one. */}}
+{{- /* Each service removes its own prefix. */}}
 {{- $routes := dict
-  "licensing-service" (list "/licensing" "/api/v1/images" "/api/v1/price-plans")
-  "patch-service" (list "/patch" "/api/v1/known-issues" "/api/v1/other-updates" "/api/v1/releases")
-  "node-simulator" (list "/simulator" "/api/v1/actuals" "/api/v1/apply" "/api/v1/checks" "/api/v1/compliance" "/api/v1/explanations"
-    "/api/v1/inventories" "/api/v1/lints" "/api/v1/rehearsal-reports" "/api/v1/rehearsals")
+  "licensing-service" (list "/licensing")
+  "patch-service" (list "/patch")
+  "node-simulator" (list "/simulator")
   "console" (ternary (list "/") list $.Values.console.enabled) }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -61,14 +61,6 @@ spec:
           annotations:
             summary: "patch-service noticed late that machines had work to do"
             description: "The periodic sweep has caught up, but this is a bug in Hotfleet. Report it with the leader's log."
-        # Only clients of the deprecated /steps can raise this alert.
-        - alert: HotfleetStepsSlow
-          expr: sum(rate(hotfleet_patch_step_seconds_sum[5m])) / sum(rate(hotfleet_patch_step_seconds_count[5m])) > 2
-          for: 10m
-          labels: {severity: warning}
-          annotations:
-            summary: "Rehearsal steps in patch-service take {{ $value | humanizeDuration }} on average"
-            description: "Check the load and the disk latency of the database first."
         - alert: HotfleetEntitlementRenewalFailing
           expr: max(hotfleet_patch_entitlement_renewals_failing) > 0
           for: 15m

@@ -7,4 +7,4 @@ components: [../../components/user-accounts]
 images:
   - name: postgres
     newName: hotfleet/postgres
-    newTag: 0.8.0
+    newTag: 0.9.0

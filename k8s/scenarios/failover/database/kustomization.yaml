@@ -7,7 +7,7 @@ resources: [patroni.yaml]
 images:
   - name: patroni
     newName: hotfleet/patroni
-    newTag: 0.8.0
+    newTag: 0.9.0
 configMapGenerator:
   - name: patroni
     files: [patroni.yml=settings.yaml]

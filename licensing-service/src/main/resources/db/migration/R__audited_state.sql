@@ -5,7 +5,7 @@ language plpgsql stable set enable_seqscan = off set plan_cache_mode = force_gen
 begin
     case $1
     when 'fleet' then return query
-        select $2, to_json(s) from (select at, until, real_ms, fleet_ms, factor from fleet where id = $2) s;
+        select $2, to_json(s) from (select real_ms, fleet_ms, factor from fleet where id = $2) s;
     when 'declaration' then return query
         -- machines are counted by their facts, so that the entry stays small
         select $2, json_build_object('simulated', f.simulated, 'machines',
@@ -34,7 +34,4 @@ begin
     end case;
 end $$;
 
--- What happens within the fleet of a rehearsal changes no machine. $1 the kind, $2 the fleet.
-create or replace function is_audited(text, text) returns boolean language sql stable as $$
-    select $1 = 'fleet' or not exists (select from fleet where id = $2 and at is not null)
-$$;
+drop function if exists is_audited;

@@ -21,7 +21,4 @@ begin
     end case;
 end $$;
 
--- Every fleet here is a live one.
-create or replace function is_audited(text, text) returns boolean language sql stable as $$
-    select true
-$$;
+drop function if exists is_audited;

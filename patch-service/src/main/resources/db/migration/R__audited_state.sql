@@ -136,8 +136,4 @@ begin
     end case;
 end $$;
 
--- What happens within the fleet of a rehearsal changes no machine. $1 the kind, $2 the fleet.
-create or replace function is_audited(text, text) returns boolean language sql stable as $$
-    select $1 = 'fleet' or not exists (
-        select from fleet f where id = $2 and not exists (select from live_fleet l where l.fleet = f.fleet))
-$$;
+drop function if exists is_audited;

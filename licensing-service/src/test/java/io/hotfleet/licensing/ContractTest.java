@@ -10,6 +10,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.specification.RequestSpecification;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.jwk.JsonWebKeySet;
@@ -17,7 +18,7 @@ import org.jose4j.jws.JsonWebSignature;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// The golden bodies, call by call, as a rehearsal sends them.
+/// The golden bodies, call by call.
 @QuarkusTest
 class ContractTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -25,6 +26,7 @@ class ContractTest {
 
     @AfterEach
     void removeFleet() {
+        MovableClock.reset();
         given().delete(FLEET).then().statusCode(204);
     }
 
@@ -78,6 +80,8 @@ class ContractTest {
     void aPatchedMachineIsEntitledFromThatMinuteOn() throws Exception {
         putFleet(201);
         putLegacyAndWeb();
+        json(Golden.body("clock")).put(FLEET + "/clock").then().statusCode(200);
+        MovableClock.advance(Duration.ofHours(25));
         json(Golden.body("patch-machines")).patch(FLEET + "/machines").then().statusCode(200);
 
         JsonNode answer = JSON.readTree(json("{\"machines\": [\"legacy-01\"]}")

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class FeatureOrderTest {
     /// Each feature may use only those in the rows before its own.
     private static final List<List<String>> ORDER = List.of(
-            List.of("compatibility", "leadership"),
+            List.of("leadership"),
             List.of("catalog", "entitlement"),
             List.of("calendar", "machinekey", "packaging"),
             List.of("track"),

@@ -45,7 +45,6 @@ final class ApplyCommand implements Callable<Integer> {
     private static final long PATCH_BYTES_MAX = 16L * 1024 * 1024;
     /// An allowance for each file's headers and the form's other fields.
     private static final long PART_BYTES = 1_024;
-    private static final int NOT_FOUND = 404;
     private static final int SERVER_ERROR = 500;
 
     @Parameters(
@@ -166,7 +165,7 @@ final class ApplyCommand implements Callable<Integer> {
             boolean needsSimulator =
                     simulate || (services.has(Service.SIMULATOR) && (!services.has(Service.PATCH) || isLarge(inputs)));
             (json ? OutputFile.of("-") : details.text())
-                    .write(needsSimulator ? apply.apply(Service.SIMULATOR) : real(apply, services));
+                    .write(apply.apply(needsSimulator ? Service.SIMULATOR : Service.PATCH));
         }
         if (!json && !dryRun) {
             faults.forEach(fault -> System.out.println(confirmation(fault)));
@@ -181,18 +180,6 @@ final class ApplyCommand implements Callable<Integer> {
                         fault.delay().toMinutes(),
                         fault.role() == null ? "" : " with the role " + fault.role(),
                         fault.kb());
-    }
-
-    /// In earlier releases, only node-simulator has the operation.
-    private static InputStream real(Function<Service, InputStream> apply, Connection services) {
-        try {
-            return apply.apply(Service.PATCH);
-        } catch (Failure e) {
-            if (e.status() != NOT_FOUND || !services.has(Service.SIMULATOR)) {
-                throw e;
-            }
-            return apply.apply(Service.SIMULATOR);
-        }
     }
 
     private static boolean isLarge(List<InputFile> inputs) {

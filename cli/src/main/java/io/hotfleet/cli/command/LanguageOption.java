@@ -24,7 +24,7 @@ final class LanguageOption {
                 .orElseThrow(() -> Failure.badInput("--lang must be en or de, not '%s'".formatted(code)));
     }
 
-    /// Null for English, so that the request also suits a server of an earlier version.
+    /// Null for English, which is the server's default.
     @Nullable
     String forServer() {
         return language() == Language.EN ? null : code;

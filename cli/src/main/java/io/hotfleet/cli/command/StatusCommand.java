@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "Exits with 0 if everything is ready, and with 1 otherwise, or if the disk is full or a backup, the certificate or the settings need attention."
         })
 final class StatusCommand implements Callable<Integer> {
-    @Option(names = "--json", description = "print JSON; keeperPid is a deprecated name for supervisorPid")
+    @Option(names = "--json", description = "print JSON")
     private boolean json;
 
     @Override
@@ -42,9 +42,7 @@ final class StatusCommand implements Callable<Integer> {
             Messages.print("the local stack is not running");
             return 1;
         }
-        if (supervisor.get().outdated()) {
-            Messages.print("an earlier release started this stack; hotfleet up replaces it");
-        } else if (status.get().healthy()) {
+        if (status.get().healthy()) {
             LocalVendorData.warnIfOutOfDate();
         }
         if (json) {
@@ -53,7 +51,6 @@ final class StatusCommand implements Callable<Integer> {
                     .build();
             ObjectNode shown = mapper.valueToTree(status.get());
             shown.put("diskFull", space.isFull());
-            shown.put("keeperPid", status.get().supervisorPid());
             System.out.println(mapper.writeValueAsString(shown));
         } else {
             print(status.get());

@@ -63,9 +63,6 @@ public final class Connection implements AutoCloseable {
                 .flatMap(SupervisorClient::status)
                 .orElseThrow(() -> Failure.of("no stack is running; start one with 'hotfleet up', or name a deployment"
                         + " with --server or --kubectl"));
-        if (supervisor.orElseThrow().outdated()) {
-            throw Failure.of("an earlier release started this stack; 'hotfleet up' replaces it");
-        }
         StackKey key = new StackKey(home);
         Connection connection = new Connection(List.of());
         for (Service service : Service.keepingData()) {

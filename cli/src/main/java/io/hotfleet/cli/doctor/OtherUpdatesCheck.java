@@ -22,7 +22,7 @@ record OtherUpdatesCheck(JsonApi patch, Supplier<Catalogue> catalogue) {
         try {
             return patch.list("fleets").stream()
                     .map(item -> Responses.read(item, FleetView.class))
-                    .filter(fleet -> fleet.live() && !fleet.simulated())
+                    .filter(fleet -> !fleet.simulated())
                     .flatMap(fleet -> check(fleet.fleet()).stream())
                     .toList();
         } catch (Failure e) {

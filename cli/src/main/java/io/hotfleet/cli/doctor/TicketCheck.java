@@ -30,9 +30,7 @@ record TicketCheck(JsonApi patch) {
         try {
             for (JsonNode item : patch.list("fleets")) {
                 FleetView fleet = Responses.read(item, FleetView.class);
-                if (fleet.live()) {
-                    findings.addAll(probeAll(fleet.fleet()));
-                }
+                findings.addAll(probeAll(fleet.fleet()));
             }
         } catch (Failure e) {
             findings.add(notProbed("The fleets could not be listed.", e));
@@ -78,7 +76,7 @@ record TicketCheck(JsonApi patch) {
                 : Result.valueOf(check.result().name());
     }
 
-    /// A missing role or an older service says nothing about the webhook; any other error is a fault.
+    /// A missing role, or a webhook that was just deleted, says nothing about the webhook; any other error is a fault.
     private static Finding notProbed(String what, Failure failure) {
         String detail = what + " " + Finding.sentence(failure);
         return failure.status() == 403 || failure.status() == 404

@@ -20,9 +20,8 @@ record Deployment(Connection connection) {
         return connection.api(Service.PATCH);
     }
 
-    /// Without those of rehearsals, which patch-service stores too.
     Listing<FleetView> fleets() {
-        return Listing.of(patch().list("fleets"), FleetView.class).filter(FleetView::live);
+        return Listing.of(patch().list("fleets"), FleetView.class);
     }
 
     List<String> names() {

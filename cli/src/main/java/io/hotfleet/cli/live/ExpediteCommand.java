@@ -179,7 +179,7 @@ final class ExpediteCommand extends RolloutCommand.Steer {
 
     @Override
     void report(RolloutView changed, String subject) {
-        FreezeText.print(changed, passFreeze);
+        FreezeText.print(changed);
         Terminal.line(
                 "Rollout %s is %s".formatted(subject, cancel ? "not expedited" : "expedited: " + describe(changed)));
         if (!cancel) {

@@ -15,10 +15,7 @@ import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.restart.FleetHold;
-import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
-import io.hotfleet.stack.terminal.Messages;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -99,18 +96,8 @@ public final class FleetCommand {
             return fleet.checkFacts(overview.factsState());
         }
 
-        /// Empty, with a warning, for a server of version 0.3 or earlier.
         private static Listing<FleetProblem> problems(FleetApi fleet) {
-            try {
-                return Listing.of(
-                        fleet.get("/problems").path("items").valueStream().toList(), FleetProblem.class);
-            } catch (Failure failure) {
-                if (failure.status() != 404) {
-                    throw failure;
-                }
-                Messages.print("this version of patch-service has no list of problems; upgrade it");
-                return Listing.of(List.of(), FleetProblem.class);
-            }
+            return Listing.of(fleet.get("/problems").path("items").valueStream().toList(), FleetProblem.class);
         }
     }
 

@@ -3,7 +3,6 @@ package io.hotfleet.cli.live;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.domain.message.EmergencyText;
 import io.hotfleet.planner.rollout.FreezeStatus;
-import io.hotfleet.stack.Failure;
 import org.jspecify.annotations.NullMarked;
 
 /// What an expedite or an undo says about freezes.
@@ -11,13 +10,9 @@ import org.jspecify.annotations.NullMarked;
 final class FreezeText {
     private FreezeText() {}
 
-    /// @param asked whether the command had `--pass-freeze`, which an older service ignores
-    static void print(RolloutView changed, boolean asked) {
+    static void print(RolloutView changed) {
         FreezeStatus freeze = changed.freeze();
         boolean passes = freeze != null && freeze.passesBefore() != null;
-        if (asked && !passes) {
-            throw unsupported();
-        }
         if (freeze != null && freeze.notice() != null) {
             Terminal.line(freeze.notice().words() + (passes ? " with --allow-restarts." : " with --pass-freeze."));
         } else if (passes) {
@@ -39,9 +34,5 @@ final class FreezeText {
         return freeze == null || freeze.notice() == null
                 ? ""
                 : freeze.notice().words().toString();
-    }
-
-    static Failure unsupported() {
-        return Failure.of("this version of patch-service cannot let work pass a freeze; upgrade it");
     }
 }

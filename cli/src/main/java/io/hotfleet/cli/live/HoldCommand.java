@@ -106,11 +106,8 @@ public final class HoldCommand {
                     .put("until", end == null ? null : end.toString())
                     .put("ring", ring)
                     .put("cluster", cluster)
-                    .put("role", role);
-            if (machine != null) {
-                // An older service refuses the field, even if it is null.
-                body.put("machine", machine);
-            }
+                    .put("role", role)
+                    .put("machine", machine);
             if (letRingsContinue) {
                 body.put("letRingsContinue", true);
             }
@@ -241,7 +238,8 @@ public final class HoldCommand {
                 .toList();
     }
 
-    /// That of the freeze which the user means, or else the name for a new one. Earlier releases put hyphens in it.
+    /// That of the freeze which the user means, or else the name for a new one. A stored name may have hyphens for
+    /// its spaces.
     private static String freezeName(Policy policy, String typed) {
         List<String> names = policy.allFreezes().stream().map(Freeze::name).toList();
         String hyphenated = typed.strip().replaceAll("\\h+", "-");

@@ -47,7 +47,7 @@ final class RequestOptions {
             description = "also begin during a freeze, which stays in force for everything else")
     private boolean passFreeze;
 
-    /// The value of a parameter; null without the option, which an older service does not have.
+    /// The value of a parameter; null without the option.
     @Nullable
     Boolean passFreeze() {
         return passFreeze ? true : null;
@@ -87,9 +87,6 @@ final class RequestOptions {
         checkId();
         JsonNode received = fleet.get(previewPath(scope));
         RequestView preview = Responses.read(received, RequestView.class);
-        if (passFreeze && !preview.passFreeze()) {
-            throw FreezeText.unsupported();
-        }
         if (dryRun || (preview.open() == 0 && id == null && scope.rollout() == null)) {
             command.print(received, () -> {
                 RequestText.machines(preview);

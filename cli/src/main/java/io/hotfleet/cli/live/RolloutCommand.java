@@ -418,7 +418,7 @@ public final class RolloutCommand {
 
         @Override
         void report(RolloutView changed, String subject) {
-            FreezeText.print(changed, request.passFreeze() != null);
+            FreezeText.print(changed);
             super.report(changed, subject);
         }
 

@@ -55,7 +55,7 @@ final class UndoText {
         return String.join(", ", shown) + (more > 0 ? " and %d more".formatted(more) : "");
     }
 
-    /// An undo must not fail because its preview does, as it does in an older service.
+    /// An undo must not fail because its preview does.
     ///
     /// @return whether another tool has to remove the update
     static boolean warnOfKept(FleetApi fleet, RolloutView rollout, String kb) {

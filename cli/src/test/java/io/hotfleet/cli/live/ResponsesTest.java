@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.hotfleet.api.ClusterView;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.cli.connection.Responses;
 import io.hotfleet.domain.fleet.UpdatePlan;
@@ -26,12 +25,5 @@ class ResponsesTest {
     void aPlanWithoutDeadlinesDoesNotClaimToMeetThem() {
         assertThat(Responses.read(LiveCommand.object(), UpdatePlan.class).late())
                 .isNull();
-    }
-
-    @Test
-    void fieldsThatAnEarlierVersionLacksClaimNothing() {
-        ClusterView cluster = Responses.read(LiveCommand.object().put("cluster", "sql"), ClusterView.class);
-        assertThat(cluster.staticQuorum()).isFalse();
-        assertThat(cluster.down()).isEmpty();
     }
 }

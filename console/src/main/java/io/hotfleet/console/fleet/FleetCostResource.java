@@ -70,10 +70,8 @@ class FleetCostResource {
 
     private Page<Billed> page(YearMonth from, String after) {
         Page<FleetView> fleets = rollouts.fleets(after);
-        List<Billed> billed = fleets.items().stream()
-                .filter(FleetView::live)
-                .map(fleet -> billed(fleet, from))
-                .toList();
+        List<Billed> billed =
+                fleets.items().stream().map(fleet -> billed(fleet, from)).toList();
         return new Page<>(billed, fleets.next());
     }
 

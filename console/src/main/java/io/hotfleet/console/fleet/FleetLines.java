@@ -30,7 +30,6 @@ public class FleetLines {
         Page<FleetView> page = rollouts.fleets(after);
         return new Page<>(
                 page.items().stream()
-                        .filter(FleetView::live)
                         // a fleet may be deleted between the calls
                         .flatMap(fleet -> Trouble.unlessMissing(() -> line(fleet)).stream())
                         .toList(),

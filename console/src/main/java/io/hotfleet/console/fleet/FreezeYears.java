@@ -33,7 +33,6 @@ public class FreezeYears {
         Page<FleetView> fleets = rollouts.fleets(after);
         return new Page<>(
                 fleets.items().stream()
-                        .filter(FleetView::live)
                         .flatMap(fleet -> Trouble.unlessMissing(() -> year(fleet.fleet(), year)).stream())
                         .filter(one -> one.months().stream()
                                 .anyMatch(month -> !month.freezes().isEmpty()))

@@ -47,7 +47,7 @@ class MachineSearchResource {
     @GET
     public Response show(@RestQuery @Nullable String search, @RestQuery @Nullable String after) {
         Page<FleetView> page = rollouts.fleets(after);
-        List<FleetView> live = page.items().stream().filter(FleetView::live).toList();
+        List<FleetView> live = page.items();
         String wanted = Address.orNull(search);
         if (wanted == null && after == null && page.next() == null && live.size() == 1) {
             return Address.seeOther("/fleets/{fleet}/machines", live.getFirst().fleet());

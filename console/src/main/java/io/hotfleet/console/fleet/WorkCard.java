@@ -25,7 +25,7 @@ public record WorkCard(String remedy, boolean restart, int machines, List<Varian
     /// @param names the first machines of the group; empty if they are not known
     public record Variant(int machines, List<String> names, List<Instruction> steps) {}
 
-    /// @param text in English, and empty in a result of an earlier version
+    /// @param text in English; it may be empty in a stored report
     /// @param place where to run the commands, in English
     /// @param commands one for each machine if they differ
     public record Instruction(

@@ -22,7 +22,6 @@ public record Estate(List<FleetMap> fleets, @Nullable String next) {
     public static Estate read(Page<FleetView> page, Maps maps) {
         return new Estate(
                 page.items().stream()
-                        .filter(FleetView::live)
                         // a fleet may be deleted between the calls
                         .flatMap(fleet -> Trouble.unlessMissing(() -> maps.map(fleet.fleet(), true)).stream())
                         .sorted(Comparator.comparing(FleetMap::simulated))

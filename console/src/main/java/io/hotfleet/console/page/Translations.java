@@ -67,8 +67,7 @@ final class Translations {
     /// Without the warnings that precede it in a report, because the page shows those itself.
     static List<String> inWords(UpdatePlan plan, @TemplateAttribute("locale") Object locale) {
         return ConsoleWording.render(
-                locale,
-                language -> PlanReport.verdict(plan.with(List.of(), List.of(), List.of(), List.of()), language));
+                locale, language -> PlanReport.verdict(plan.with(List.of(), List.of(), List.of()), language));
     }
 
     static String percent(ProtectionTotals totals, @TemplateAttribute("locale") Object locale) {

@@ -6,9 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.domain.fleet.Policy;
 import org.jspecify.annotations.NullMarked;
 
-/// The body that replaces a fleet's policy. The service keeps a newer field that a request omits, so
-/// a removed value is sent as null. Other nulls are not sent, because an older service refuses a field
-/// that it does not know.
+/// The body that replaces a fleet's policy. The service keeps a field that a request omits, so a removed value is sent
+/// as null.
 @NullMarked
 final class PolicyRequest {
     private PolicyRequest() {}

@@ -60,8 +60,7 @@ class ActualResource {
     @GET
     public TemplateInstance show(@PathParam("id") String id, @RestQuery String fleet) {
         RehearsalView rehearsal = rehearsals.one(id);
-        List<FleetView> fleets =
-                rollouts.fleets(null).items().stream().filter(FleetView::live).toList();
+        List<FleetView> fleets = rollouts.fleets(null).items();
         if (Address.orNull(fleet) == null) {
             return new Actual(rehearsal, fleets, null, List.of());
         }

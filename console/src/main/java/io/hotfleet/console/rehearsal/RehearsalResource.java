@@ -138,19 +138,6 @@ class RehearsalResource {
         return report.replaceFirst("<body>", Matcher.quoteReplacement("<body>" + back));
     }
 
-    /// An address of version 0.6. Fleets are now created from the upload, which asks what a table leaves open.
-    /// Its parameters are declared because unknown ones are refused.
-    @GET
-    @Path("{id}/go-live")
-    public Response goLive(
-            @PathParam("id") String id,
-            @RestQuery String fleet,
-            @RestQuery boolean simulate,
-            @RestQuery boolean prune,
-            @RestQuery List<String> keepEdits) {
-        return Address.seeOther("/start");
-    }
-
     /// The same call would remove one that has ended while the page was open.
     @POST
     @Path("{id}/cancel")

@@ -82,16 +82,6 @@ class ManualFilesTest {
     }
 
     @Test
-    void thePagesThatReleasesReferToAreStillThere() throws IOException {
-        assertThat(Files.readAllLines(Path.of("../testing/releases/printed-pages.txt")))
-                .filteredOn(line -> !line.startsWith("#"))
-                .isNotEmpty()
-                .map(path -> path.replaceFirst("^docs/", "") + (path.endsWith(".md") ? "" : "/README.md"))
-                .isSubsetOf(pages())
-                .allSatisfy(page -> assertThat(html(page)).startsWith("<h1"));
-    }
-
-    @Test
     void noOtherResourceCanBeRead() {
         assertThat(ManualFiles.read("../application.properties")).isEmpty();
         assertThat(ManualFiles.read("integrations")).isEmpty();

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// @param preferredOwners the roles that drains of each node are planned with; nobody reports where they run
 /// @param updating the node that has a command to answer or a slot; null if none has
 /// @param witnessHost absent if it is not known, like `witnessState`
-/// @param dynamicQuorum null from an earlier version
 /// @param poolQuorumLosses absent without Storage Spaces Direct
 /// @param neverSeen its nodes and witness host that have no agent yet, in a fleet with heartbeats; absent if none
 /// @param recentLosses of its quorum or its pool, the newest first; absent if it had none
@@ -47,7 +46,7 @@ public record ClusterView(
         String witnessState,
 
         boolean storageSpacesDirect,
-        @Nullable Boolean dynamicQuorum,
+        boolean dynamicQuorum,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer poolQuorumLosses,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> neverSeen,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterLoss> recentLosses,

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.Freeze;
-import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.fleet.UpdatePlan;
@@ -29,9 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// @param restarts of all present machines since they were registered
 /// @param problems the most urgent first, each with its first few machines
 /// @param scenario whether the fleet is a scenario, whose verdict node-simulator has
-/// @param protection all unknown in the response of an earlier version
 /// @param freezes those that are in force
-/// @param firstMonth that of its first monthly report; null in the response of an earlier version
+/// @param firstMonth that of its first monthly report
 public record FleetMap(
         @Schema(ref = "FleetId") String fleet,
         Instant at,
@@ -49,15 +47,7 @@ public record FleetMap(
         boolean scenario,
         ProtectionTotals protection,
         List<Freeze> freezes,
-        @Nullable YearMonth firstMonth) {
-
-    public FleetMap {
-        protection = protection == null
-                ? new ProtectionTotals(Map.of(Protection.UNKNOWN.name(), machines), null)
-                : protection;
-        freezes = freezes == null ? List.of() : freezes;
-        problems = problems == null ? List.of() : problems;
-    }
+        YearMonth firstMonth) {
 
     public FleetMap with(Tonight planned) {
         return new FleetMap(
@@ -121,7 +111,7 @@ public record FleetMap(
 
     /// @param name null if the fleet has only one ring
     /// @param counts of what its machines are doing
-    /// @param states its machines by the name of each [ServerState] that occurs; empty for an earlier version
+    /// @param states its machines by the name of each [ServerState] that occurs
     @Schema(name = "MapRing")
     public record Ring(
             @Nullable String name,
@@ -148,7 +138,6 @@ public record FleetMap(
     }
 
     /// @param onHold whether a hold covers it, other than the pause of the whole fleet
-    /// @param standing null in the response of an earlier version
     @Schema(name = "MapTile")
     public record Tile(
             String machine,

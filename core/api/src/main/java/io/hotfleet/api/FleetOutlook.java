@@ -28,10 +28,4 @@ public record FleetOutlook(
         long restartsSaved,
         Map<String, Integer> restartsSavedByMachine,
         @Nullable PatchNight nextEvening,
-        @Nullable PatchNight nextRestartEvening) {
-    /// patch-service 0.6.0 sends no evenings.
-    public FleetOutlook {
-        nextEvening = nextEvening == null ? nextNight : nextEvening;
-        nextRestartEvening = nextRestartEvening == null ? nextRestart : nextRestartEvening;
-    }
-}
+        @Nullable PatchNight nextRestartEvening) {}

@@ -1,18 +1,17 @@
 package io.hotfleet.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.Strategy;
 import java.time.Instant;
-import java.time.YearMonth;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /// A fleet in patch-service.
 ///
-/// @param from first month of a rehearsal; absent for a live fleet, as `to`
-/// @param at the fleet's time: everything before it is decided in a rehearsal
+/// @param at the fleet's time
 /// @param paused absent unless the fleet is paused
 /// @param missingSinceRestore absent in lists, and unless machines have yet to report after a restore from a backup
 /// @param simulated whether `apply --simulate` created it
@@ -22,10 +21,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FleetView(
         @Schema(ref = "FleetId") String fleet,
-        boolean live,
         @Schema(implementation = Strategy.class) String strategy,
-        @Nullable YearMonth from,
-        @Nullable YearMonth to,
         Instant at,
         int clusters,
         int machines,
@@ -36,13 +32,16 @@ public record FleetView(
 
         @Schema(implementation = FleetDefinition.class) @Nullable
         Object definition) {
+    /// Every fleet of patch-service is live. The API describes this field, and programs select fleets by it.
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public boolean live() {
+        return true;
+    }
+
     public FleetView with(FleetDefinition told, MissingMachines missing) {
         return new FleetView(
                 fleet,
-                live,
                 strategy,
-                from,
-                to,
                 at,
                 clusters,
                 machines,

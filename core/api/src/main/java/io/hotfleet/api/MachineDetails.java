@@ -4,21 +4,15 @@ import io.hotfleet.planner.progress.MachineState;
 import io.hotfleet.report.check.Explanation;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.jspecify.annotations.Nullable;
 
 /// A machine's line of the list, and the reasons for its verdict.
 ///
 /// @param offered security updates first
-/// @param state as on the map; null in the response of an earlier version
+/// @param state as on the map
 public record MachineDetails(
         @Schema(implementation = FactsState.class) String factsState,
         MachineRow machine,
         Explanation explanation,
         List<OfferedUpdate> offered,
 
-        @Schema(implementation = MachineState.class) @Nullable
-        String state) {
-    public MachineDetails {
-        offered = offered == null ? List.of() : offered;
-    }
-}
+        @Schema(implementation = MachineState.class) String state) {}

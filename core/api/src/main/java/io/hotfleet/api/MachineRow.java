@@ -27,12 +27,11 @@ import org.jspecify.annotations.Nullable;
 /// @param patchGroup absent unless a table has given it one, and its ring has another name
 /// @param concerns in the rollouts that are active or have changed in the last five weeks
 /// @param baselineDue whether it is `BLOCKED` only by a baseline that it is going to get
-/// @param agent null until its agent has reported on itself, which those before 0.3.0 do not
+/// @param agent null until its agent has reported on itself
 /// @param security unlike `compliance`, it includes .NET and every other product
-/// @param window null in the response of an earlier version
 /// @param overdue whether it lacks a Windows update after its deadline
 /// @param exposure why it lacks a Windows update, or may lack one; absent if it has all that are for it
-/// @param standing null in the response of an earlier version
+/// @param standing null until [#with] has added it
 public record MachineRow(
         String machine,
         @Nullable String cluster,
@@ -65,7 +64,7 @@ public record MachineRow(
         @Nullable AgentStatus agent,
         @Nullable AgentCondition condition,
         MachineSecurity security,
-        @Nullable MachineWindow window,
+        MachineWindow window,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patchGroup,
         @Schema(implementation = Protection.class) String protection,
         boolean overdue,
@@ -74,12 +73,6 @@ public record MachineRow(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ServerStatus standing) {
     public static final String BASELINE_DUE = "BASELINE_DUE";
     public static final String CUMULATIVE_ONLY = "CUMULATIVE_ONLY";
-
-    public MachineRow {
-        protection = protection == null ? Protection.UNKNOWN.name() : protection;
-        concerns = concerns == null ? List.of() : concerns;
-        security = security == null ? MachineSecurity.UNKNOWN : security;
-    }
 
     public enum Contact {
         /// It has sent a report or a heartbeat, and is not known to be down.

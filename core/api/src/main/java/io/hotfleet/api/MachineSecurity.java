@@ -16,9 +16,6 @@ public record MachineSecurity(
         boolean restartPending,
         @Nullable Instant searchedAt,
         @Nullable String dotNet) {
-    static final MachineSecurity UNKNOWN =
-            new MachineSecurity(SecurityState.UNKNOWN.name(), List.of(), false, null, null);
-
     public enum SecurityState {
         UP_TO_DATE,
         MISSING,

@@ -3,14 +3,12 @@
 ///
 /// Rehearsals and live fleets both register machines with `Registration`,
 /// apply reports with `ReportApplier`, decide with `UnitDecider` and `RelatedMachines`, and compute their summary with
-/// `Summarizer`. `FleetState` has two implementations. Add new state or figures to both: `FleetStateContract` specifies
-/// them, and `PostgresFleetStateTest` compares seeded rehearsals step by step.
+/// `Summarizer`. `LiveState` has two implementations. Add new state to both: `LiveStateContract` specifies them.
 ///
 /// ## Decisions
 ///
 /// - A unit is decided in the minute in which something can happen, never ahead of time. It does fixes, then removals,
 ///   then installations.
-/// - On the deprecated route `/steps`, offline, failed and held machines do not delay a ring.
 /// - Out-of-band releases of one day are ordered by KB. One that appears on the day of a regular release is contained
 ///   in it and is not offered.
 /// - If a machine reports an update that its current one contains, its restart is counted but its KB and track stay,

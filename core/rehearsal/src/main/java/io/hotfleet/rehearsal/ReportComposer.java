@@ -330,7 +330,6 @@ final class ReportComposer {
         return lines;
     }
 
-    /// A patch-service of an earlier release sends the text of a warning without its diagnostic.
     private List<String> warnings(List<Diagnostic> diagnostics) {
         TreeSet<String> warnings = new TreeSet<>(Diagnostic.messages(diagnostics));
         for (Strategy strategy : Strategy.values()) {

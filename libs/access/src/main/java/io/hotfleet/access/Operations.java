@@ -110,9 +110,7 @@ public record Operations(List<Operation> rows) {
             PUT    /api/v1/fleets/{fleet}/groups operator
             DELETE /api/v1/fleets/{fleet}/groups/{group} operator
             GET    /api/v1/fleets/{fleet}/entitlements viewer
-            PUT    /api/v1/fleets/{fleet}/entitlements operator
             GET    /api/v1/fleets/{fleet}/entitlements/renewal viewer
-            PUT    /api/v1/fleets/{fleet}/fixes operator
             PUT    /api/v1/fleets/{fleet}/declaration operator
             POST   /api/v1/fleets/{fleet}/declaration/preview operator
             POST   /api/v1/fleets/{fleet}/pause operator
@@ -186,7 +184,6 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/machines/{machine}/checks viewer,node
             GET    /api/v1/rollouts viewer
             GET    /api/v1/fleets/{fleet}/status viewer
-            POST   /api/v1/fleets/{fleet}/steps operator
             GET    /api/v1/fleets/{fleet}/summary viewer
             GET    /api/v1/fleets/{fleet}/calendar.ics viewer
             GET    /api/v1/fleets/{fleet}/metrics viewer

@@ -106,9 +106,7 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                 .filter(LeftOut::isByCell)
                 .map(LeftOut::machine)
                 .toList();
-        if (!request.prune()
-                || byCells.isEmpty()
-                || registry.find(id).filter(Registered::live).isEmpty()) {
+        if (!request.prune() || byCells.isEmpty() || registry.find(id).isEmpty()) {
             return List.of();
         }
         Map<String, List<String>> registered =
@@ -244,9 +242,6 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
     private void requireUnchanged(Registered live, long seed, ApplyRequest.@Nullable Simulation simulation) {
         if (simulation != null && simulation.onlyNew()) {
             throw differs("Fleet '%s' already exists.", id);
-        }
-        if (!live.live()) {
-            throw differs("Fleet '%s' belongs to a rehearsal. Choose another name with --fleet.", id);
         }
         if (live.scenario()) {
             throw differs("Fleet '%s' is a scenario. Choose another name with --fleet, or delete it first.", id);

@@ -20,10 +20,10 @@ public interface Registry {
     DeclarationResult apply(FleetId fleet, Declaration declaration, boolean prune);
 
     /// What cannot change once a fleet exists.
-    record Registered(boolean live, boolean simulated, boolean scenario, Definition definition) {
+    record Registered(boolean simulated, boolean scenario, Definition definition) {
         /// For patch-service itself, which refuses every simulated fleet, whether or not it is a scenario.
-        public Registered(boolean live, boolean simulated, Definition definition) {
-            this(live, simulated, false, definition);
+        public Registered(boolean simulated, Definition definition) {
+            this(simulated, false, definition);
         }
     }
 

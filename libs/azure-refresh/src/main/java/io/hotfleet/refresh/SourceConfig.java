@@ -10,7 +10,7 @@ import java.util.Optional;
 @ConfigMapping(prefix = "hotfleet.azure")
 public interface SourceConfig {
     /// `FLEET=SUBSCRIPTION` for each Azure subscription from which a fleet's facts are refreshed. A fleet can have
-    /// several. Set this in licensing-service; it is deprecated in node-simulator.
+    /// several.
     Optional<List<String>> sources();
 
     /// The time from the end of one refresh from Azure to the start of the next.

@@ -17,15 +17,14 @@ public record Problem(String type, String title, int status, String detail, List
 
     /// One field or parameter at fault.
     ///
-    /// @param pointer JSON pointer (RFC 6901) into the body; the name of a form's field after a slash.
-    ///     For a parameter it repeats the name, which is deprecated.
+    /// @param pointer JSON pointer (RFC 6901) into the body; the name of a form's field after a slash
     /// @param parameter name of a parameter of the query or the path
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Fault(String pointer, String parameter, String detail) {
         /// @param where a pointer, which is empty or begins with a slash, or else the name of a parameter
         public static Fault at(String where, String detail) {
             boolean pointer = where.isEmpty() || where.startsWith("/");
-            return new Fault(where, pointer ? null : where, detail);
+            return pointer ? new Fault(where, null, detail) : new Fault(null, where, detail);
         }
 
         public String where() {

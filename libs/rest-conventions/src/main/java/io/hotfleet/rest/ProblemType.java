@@ -89,12 +89,6 @@ public enum ProblemType {
     /// The request would change a property that is fixed when a fleet is created.
     /// Fix: Choose another name, or delete the fleet first.
     FLEET_DIFFERS(409, "The fleet exists with another definition"),
-    /// The operation is for live fleets, and this fleet belongs to a rehearsal.
-    /// Fix: Create a live fleet with `hotfleet apply`.
-    NOT_LIVE(409, "The fleet is not live"),
-    /// The operation is only for the fleets of a rehearsal.
-    /// Fix: Let the nodes of a live fleet send reports instead of steps.
-    LIVE(409, "The fleet is live"),
     /// The fleet has no cluster with this name.
     /// Fix: Check the name against the fleet's clusters.
     CLUSTER_NOT_FOUND(404, "No such cluster"),
@@ -154,9 +148,6 @@ public enum ProblemType {
     /// The import would exceed the maximum number of releases.
     /// Fix: Delete imported releases, or raise `hotfleet.releases.rows-max`.
     CATALOGUE_FULL(409, "The catalogue is full"),
-    /// The entitlement has no valid signature, is for another fleet or is out of date.
-    /// Fix: Request a new one from licensing-service.
-    ENTITLEMENT_REFUSED(422, "The entitlement was rejected"),
     /// The report does not match the node's state or the command that it was given.
     /// Fix: Correct what `detail` describes. Retrying the same report does not help.
     REPORT_REFUSED(422, "The report was rejected"),

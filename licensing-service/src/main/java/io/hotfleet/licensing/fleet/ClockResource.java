@@ -84,12 +84,10 @@ class ClockResource {
     @GET
     @Operation(summary = "Get the clock of a live fleet")
     @APIResponse(responseCode = "200", description = "The fleet's current time")
-    @APIResponse(responseCode = "409", description = "The fleet belongs to a rehearsal")
     public Uni<RestResponse<View>> get(@PathParam("fleet") FleetId fleet) {
         Instant real = wall.instant();
-        return fleets.fleet(fleet).map(found -> View.of(
-                        WrongKindOfFleet.requireLive(found.value()).clock(), real)
-                .tagged(found.version()));
+        return fleets.fleet(fleet)
+                .map(found -> View.of(found.value().clock(), real).tagged(found.version()));
     }
 
     @PUT
@@ -100,7 +98,6 @@ class ClockResource {
             description = "The clock continues from its current time at the new speed. A factor of 1 is real time, and"
                     + " 0 stops the clock.")
     @APIResponse(responseCode = "200", description = "The fleet's current time and the new speed")
-    @APIResponse(responseCode = "409", description = "The fleet belongs to a rehearsal")
     @APIResponse(responseCode = "412", description = "The fleet has changed since the version in If-Match")
     public Uni<RestResponse<View>> put(
             @PathParam("fleet") FleetId fleet, @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch, PaceBody body) {

@@ -59,8 +59,7 @@ class FleetRepository implements PanacheRepositoryBase<StoredFleet, String> {
     Uni<Versioned<FleetClock>> pace(FleetId id, String ifMatch, UnaryOperator<FleetClock> paced) {
         return Panache.withTransaction(() -> require(id, LockModeType.PESSIMISTIC_WRITE)
                 .invoke(found -> Versioned.require(ifMatch, found.version))
-                .invoke(found -> found.run(
-                        paced.apply(WrongKindOfFleet.requireLive(found.fleet()).clock())))
+                .invoke(found -> found.run(paced.apply(found.clock())))
                 .call(this::flush)
                 .map(found -> new Versioned<>(found.clock(), found.version)));
     }

@@ -46,8 +46,7 @@ class FleetResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Create a fleet",
-            description = "With `at`, the fleet belongs to a rehearsal, and each request specifies its time. Without"
-                    + " `at`, it is a live fleet. A live fleet runs in real time unless `clock` is given; its clock"
+            description = "The fleet runs in real time unless `clock` is given; its clock"
                     + " then starts at `clock.at` and runs `clock.factor` times as fast. The call is idempotent,"
                     + " and fails if the fleet exists with a different clock.")
     @APIResponse(responseCode = "201", description = "The fleet was created")

@@ -16,9 +16,9 @@ import java.util.Optional;
 /// A fleet and its time, read by SQL in the transaction of what is written or read with it: machines by the thousand.
 @ApplicationScoped
 public class FleetStore {
-    private static final String SELECT = "select id, at, until, real_ms, fleet_ms, factor, simulated from fleet";
+    private static final String SELECT = "select id, real_ms, fleet_ms, factor, simulated from fleet";
     private static final String FIND = SELECT + " where id = $1";
-    private static final String LIVE = SELECT + " where real_ms is not null and id > $1 order by id limit $2";
+    private static final String LIVE = SELECT + " where id > $1 order by id limit $2";
     private static final String CREATE_LIVE =
             "insert into fleet (id, real_ms, fleet_ms, factor) values ($1, 0, 0, 1) on conflict do nothing";
 
@@ -71,7 +71,7 @@ public class FleetStore {
                 .map(found -> found.stream().findFirst());
     }
 
-    /// A page of the live fleets, and one more if there is another page.
+    /// A page of the fleets, and one more if there is another page.
     public Uni<List<Fleet>> live(SqlClient client, PageRequest paging) {
         return Sql.list(client, FleetStore::fleet, LIVE, paging.after(), paging.fetch());
     }
@@ -83,13 +83,7 @@ public class FleetStore {
     }
 
     private static Fleet fleet(Row row) {
-        FleetId id = new FleetId(row.getString(0));
-        return row.getLong(3) == null
-                ? new Fleet.Rehearsal(
-                        id,
-                        row.getOffsetDateTime(1).toInstant(),
-                        row.getOffsetDateTime(2).toInstant())
-                : new Fleet.Live(
-                        id, new FleetClock(row.getLong(3), row.getLong(4), row.getDouble(5)), row.getBoolean(6));
+        FleetClock clock = new FleetClock(row.getLong(1), row.getLong(2), row.getDouble(3));
+        return new Fleet(new FleetId(row.getString(0)), clock, row.getBoolean(4));
     }
 }

@@ -16,12 +16,6 @@ class StoredFleet {
     @Id
     String id;
 
-    @Column(updatable = false)
-    Instant at;
-
-    @Column(updatable = false)
-    Instant until;
-
     @Column(name = "clock_at", updatable = false)
     Instant clockAt;
 
@@ -42,33 +36,24 @@ class StoredFleet {
     static StoredFleet of(FleetDefinition definition, Instant real) {
         StoredFleet fleet = new StoredFleet();
         fleet.id = definition.id().value();
-        if (definition.at() != null) {
-            fleet.at = definition.at().instant();
-            fleet.until = definition.until().instant();
-        }
         if (definition.clock() != null) {
             Minute shown = definition.clock().at();
             fleet.clockAt = shown == null ? null : shown.instant();
             fleet.clockFactor = definition.clock().factor();
         }
-        if (definition.begun(real) instanceof Fleet.Live live) {
-            fleet.run(live.clock());
-        }
+        fleet.run(definition.begun(real).clock());
         return fleet;
     }
 
     FleetDefinition definition() {
         Pace clock = clockAt == null && clockFactor == null ? null : new Pace(minute(clockAt), clockFactor);
-        return new FleetDefinition(new FleetId(id), minute(at), minute(until), clock);
+        return new FleetDefinition(new FleetId(id), clock);
     }
 
     Fleet fleet() {
-        return realMs == null
-                ? new Fleet.Rehearsal(new FleetId(id), at, until)
-                : new Fleet.Live(new FleetId(id), clock());
+        return new Fleet(new FleetId(id), clock());
     }
 
-    /// Of a live fleet.
     FleetClock clock() {
         return new FleetClock(realMs, fleetMs, factor);
     }

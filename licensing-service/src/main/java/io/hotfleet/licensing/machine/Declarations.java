@@ -5,7 +5,6 @@ import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.FleetStore;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.fleet.Minute;
-import io.hotfleet.licensing.fleet.WrongKindOfFleet;
 import io.hotfleet.licensing.machine.DeclarationMerge.DeclarationResult;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.rest.FleetId;
@@ -47,7 +46,7 @@ class Declarations {
 
     Uni<DeclarationResult> preview(FleetId id, DeclarationBody body, boolean prune) {
         return machines.snapshot(client -> fleets.find(client, id)
-                        .flatMap(found -> found.filter(fleet -> !(body.restart() && isSimulated(fleet)))
+                        .flatMap(found -> found.filter(fleet -> !(body.restart() && fleet.simulated()))
                                 .map(fleet -> merge(client, fleet, body, prune, false))
                                 .orElseGet(() -> Uni.createFrom()
                                         .item(new DeclarationMerge(
@@ -80,19 +79,15 @@ class Declarations {
 
     private Uni<DeclarationMerge> merge(
             SqlClient client, Fleet fleet, DeclarationBody body, boolean prune, boolean lock) {
-        if (WrongKindOfFleet.requireLive(fleet).simulated() != (body.simulatedFrom() != null)) {
+        if (fleet.simulated() != (body.simulatedFrom() != null)) {
             throw new ProblemException(
                     ProblemType.FLEET_DIFFERS,
                     "Fleet '%s' exists in licensing-service with %s machines. Delete it, or choose another name with --fleet."
-                            .formatted(fleet.id(), isSimulated(fleet) ? "simulated" : "real"));
+                            .formatted(fleet.id(), fleet.simulated() ? "simulated" : "real"));
         }
         return previous(client, fleet.id()).flatMap(previous -> machines.all(client, fleet.id(), lock)
                 .map(live -> new DeclarationMerge(
                         live, previous, body.declared(), body.partial(), prune, fleet.start(clock))));
-    }
-
-    private static boolean isSimulated(Fleet fleet) {
-        return fleet instanceof Fleet.Live live && live.simulated();
     }
 
     private static Uni<Map<MachineId, Facts>> previous(SqlClient client, FleetId id) {

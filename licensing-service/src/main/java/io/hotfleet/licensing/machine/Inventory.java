@@ -49,7 +49,7 @@ public final class Inventory {
             Machine before = stored.get(item.machine());
             Machine after = before == null
                     ? new Machine(item.machine(), item.cluster(), item.hardwareId(), begun)
-                    : revised(before, item, begun);
+                    : revised(before, item);
             created += before == null ? 1 : 0;
             if (!after.equals(before)) {
                 changed.put(after.id(), after);
@@ -120,23 +120,18 @@ public final class Inventory {
         if (change.at() == null) {
             return start;
         }
-        if (fleet instanceof Fleet.Live && change.at().isAfter(start)) {
-            throw ProblemException.invalid(
-                    "at", change.at() + " is in the future, which is not allowed in a live fleet.");
+        if (change.at().isAfter(start)) {
+            throw ProblemException.invalid("at", change.at() + " is in the future.");
         }
         return change.at();
     }
 
-    /// In a rehearsal the same facts told again are a repetition and keep what was patched since; other facts
-    /// begin the machine anew. A live machine goes on from now.
-    private Machine revised(Machine before, Told item, Timeline begun) {
+    /// A known machine goes on from now.
+    private Machine revised(Machine before, Told item) {
         String hardwareId = item.hardwareId() == null ? before.hardwareId() : item.hardwareId();
         boolean isUnconfirmed = before.clusterUnconfirmed() && Objects.equals(item.cluster(), before.cluster());
         Machine after = new Machine(before.id(), item.cluster(), hardwareId, before.timeline(), isUnconfirmed);
-        if (fleet instanceof Fleet.Live) {
-            Facts now = before.timeline().at(start).facts();
-            return after.with(before.timeline().with(start, now.changesTo(item.facts())));
-        }
-        return Objects.equals(before.timeline().first(), begun.first()) ? after : after.with(begun);
+        Facts now = before.timeline().at(start).facts();
+        return after.with(before.timeline().with(start, now.changesTo(item.facts())));
     }
 }

@@ -51,8 +51,8 @@ class MachineResource {
     @Operation(
             summary = "Create or replace up to 1,000 machines",
             description = "The body is a JSON array or NDJSON. Ineligible machines are accepted too. The facts apply"
-                    + " from the fleet's `at` in a rehearsal, and from now in a live fleet. Sending a machine's"
-                    + " initial facts again changes nothing. Machines are identified by name, so a known name with"
+                    + " from now. Sending a machine's"
+                    + " present facts again changes nothing. Machines are identified by name, so a known name with"
                     + " a new hardware ID means new hardware. A hardware ID that belongs to another machine rejects"
                     + " the whole batch; swapping two IDs takes two calls.")
     public Uni<Counts> put(@PathParam("fleet") FleetId fleet, List<MachineBody> body) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.FleetStore;
-import io.hotfleet.licensing.fleet.WrongKindOfFleet;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
@@ -50,8 +49,8 @@ record AgentPackages(FleetStore fleets, Tokens tokens, PublicAddress address, On
         return real(fleet).flatMap(_ -> zip(settings(fleet)));
     }
 
-    private Uni<Fleet.Live> real(FleetId fleet) {
-        return fleets.require(fleet).map(WrongKindOfFleet::requireLive).invoke(live -> {
+    private Uni<Fleet> real(FleetId fleet) {
+        return fleets.require(fleet).invoke(live -> {
             if (live.simulated()) {
                 throw new ProblemException(
                         ProblemType.FLEET_DIFFERS, "Fleet '%s' is simulated, so it needs no agents.".formatted(fleet));

@@ -144,7 +144,7 @@ class Connections {
             Admission admission,
             Applicant applicant,
             boolean wasAdded) {
-        if (fleet instanceof Fleet.Live live && live.simulated()) {
+        if (fleet.simulated()) {
             throw new ProblemException(
                     ProblemType.FLEET_DIFFERS,
                     "Fleet '%s' is simulated, so no real machine can join it.".formatted(fleet.id()));

@@ -51,8 +51,7 @@ class EnrolmentResource {
             description = "The change takes 5 to 10 minutes on the fleet's clock, during which the state is Enabling or"
                     + " Disabling; a licence is billed until it is disabled. Enabling fails if EDITION, BUILD,"
                     + " PLATFORM, VBS_NOT_RUNNING, ARC or SUBSCRIPTION fails at the time of the request. A later"
-                    + " inventory overrides a settled state, but not a pending one. For live fleets only; in a"
-                    + " rehearsal, change the fact `licence` instead.")
+                    + " inventory overrides a settled state, but not a pending one.")
     public Uni<EnrolmentView> licence(
             @PathParam("fleet") FleetId fleet, @PathParam("machine") MachineId machine, Switch body) {
         return enrolments.licence(fleet, machine, body.enabled());

@@ -3,7 +3,6 @@ package io.hotfleet.licensing.onboarding;
 import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.FleetStore;
 import io.hotfleet.licensing.fleet.MachineId;
-import io.hotfleet.licensing.fleet.WrongKindOfFleet;
 import io.hotfleet.licensing.licence.Enrolment;
 import io.hotfleet.licensing.licence.LicenceStore;
 import io.hotfleet.licensing.licence.Propagation;
@@ -46,9 +45,8 @@ class Enrolments {
     }
 
     Uni<Page<EnrolmentView>> page(FleetId fleet, PageRequest paging) {
-        return machines.snapshot(client -> fleets.require(client, fleet)
-                .map(WrongKindOfFleet::requireLive)
-                .flatMap(live -> machines.page(client, fleet, paging)
+        return machines.snapshot(
+                client -> fleets.require(client, fleet).flatMap(live -> machines.page(client, fleet, paging)
                         .map(found -> Page.of(
                                 found, paging.limit(), machine -> machine.id().value()))
                         .flatMap(page -> views(client, live, page))));
@@ -84,7 +82,6 @@ class Enrolments {
 
     private Uni<EnrolmentView> turn(FleetId fleet, MachineId machine, UnaryOperator<Enrolment> move) {
         return machines.inTransaction(client -> fleets.require(client, fleet)
-                .map(WrongKindOfFleet::requireLive)
                 .flatMap(live -> load(client, live, machine))
                 .flatMap(loaded -> save(client, fleet, loaded, move.apply(loaded.enrolment())))
                 .map(turned -> EnrolmentView.of(machine, turned)));

@@ -2,10 +2,8 @@ package io.hotfleet.licensing.onboarding;
 
 import io.hotfleet.access.Onboarding;
 import io.hotfleet.access.Onboarding.Created;
-import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.FleetStore;
 import io.hotfleet.licensing.fleet.MachineId;
-import io.hotfleet.licensing.fleet.WrongKindOfFleet;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
@@ -64,7 +62,7 @@ class TokenResource {
                     @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(implementation = Created.class)))
     public Uni<RestResponse<Created>> create(@PathParam("fleet") FleetId fleet, TokenRequest request) {
         Secret secret = Secret.random();
-        return live(fleet)
+        return fleets.require(fleet)
                 .flatMap(live -> tokens.create(live, request, secret))
                 .map(token -> new Created(token.view(), secret.text()))
                 .map(created -> RestResponse.status(RestResponse.Status.CREATED, created));
@@ -112,7 +110,7 @@ class TokenResource {
             description = "Run the script on each server, or pass it a list of servers with `-ComputerName`.")
     public Uni<String> script(@PathParam("fleet") FleetId fleet, @Context UriInfo uri, TokenRequest request) {
         Secret secret = Secret.random();
-        return live(fleet)
+        return fleets.require(fleet)
                 .flatMap(live -> tokens.create(live, request, secret))
                 .map(token -> script.text(token, secret, uri.getBaseUri()));
     }
@@ -134,10 +132,6 @@ class TokenResource {
                     "patch-service refuses the key's access token within two seconds. Only an onboarding token that is created afterwards enrols this name.")
     @APIResponse(responseCode = "204", description = "The machine was reset")
     public Uni<Void> reset(@PathParam("fleet") FleetId fleet, @PathParam("machine") MachineId machine) {
-        return live(fleet).flatMap(_ -> keys.reset(fleet, machine));
-    }
-
-    private Uni<Fleet.Live> live(FleetId fleet) {
-        return fleets.require(fleet).map(WrongKindOfFleet::requireLive);
+        return fleets.require(fleet).flatMap(_ -> keys.reset(fleet, machine));
     }
 }

@@ -6,6 +6,7 @@ import static io.hotfleet.licensing.Rest.problem;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.licensing.Golden;
 import io.hotfleet.licensing.Rest;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
 class FleetResourceTest {
-    private static final String CLOCK = "{\"at\": \"2024-12-31T00:00:00Z\", \"until\": \"2026-03-02T00:00:00Z\"}";
+    private static final String CLOCK = Golden.body("put-fleet");
 
     @Test
     void anotherClockIsAConflict() {
@@ -57,11 +58,6 @@ class FleetResourceTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            {"at": "2024-12-31T00:00:30Z", "until": "2026-03-02T00:00:00Z"} | /at
-            {"at": "yesterday", "until": "2026-03-02T00:00:00Z"}            | /at
-            {"at": "2024-12-31T00:00:00Z"}                                  | /until
-            {"until": "2024-12-31T00:00:00Z"}                               | /until
-            {"at": "2024-12-31T00:00:00Z", "until": "2024-12-31T00:00:00Z"} | /until
             {"At": "2024-12-31T00:00:00Z"}                                  | /At
             {"clock": {"at": "2025-01-14T17:50:30Z"}}                       | /clock/at
             {"clock": {"at": "1999-12-31T23:59:00Z"}}                       | /clock/at
@@ -69,7 +65,6 @@ class FleetResourceTest {
             {"clock": {"factor": 1000001}}                                  | /clock/factor
             {"clock": {"factor": "fast"}}                                   | /clock/factor
             {"clock": {"pace": 60}}                                         | /clock/pace
-            {"at": "2024-12-31T00:00:00Z", "until": "2026-03-02T00:00:00Z", "clock": {"factor": 60}} | /clock
             """)
     void aClockThatIsNoneIsRefused(String body, String pointer) {
         JsonPath problem = problem(json(body).put(FLEETS + "fleet-refused").then(), 400);

@@ -123,19 +123,6 @@ class LiveClockTest {
     }
 
     @Test
-    void aRehearsalHasNoClockThatRuns() {
-        json(Golden.body("put-fleet")).put(FLEETS + "clock-rehearsal").then().statusCode(201);
-
-        JsonPath shown = problem(given().get(FLEETS + "clock-rehearsal/clock").then(), 409);
-        JsonPath paced = problem(
-                json(Golden.body("clock")).put(FLEETS + "clock-rehearsal/clock").then(), 409);
-
-        given().delete(FLEETS + "clock-rehearsal").then().statusCode(204);
-        assertThat(shown.getString("type")).isEqualTo("urn:hotfleet:problem:not-live");
-        assertThat(paced.getString("type")).isEqualTo("urn:hotfleet:problem:not-live");
-    }
-
-    @Test
     void aPaceIsANumber() {
         assertThat(problem(json("{}").put(CLOCK).then(), 400).getString("errors[0].pointer"))
                 .isEqualTo("/factor");

@@ -156,20 +156,6 @@ class EnrolmentResourceTest {
     }
 
     @Test
-    void rehearsalsHaveNoSwitches() {
-        json(Golden.body("put-fleet"))
-                .put(FLEETS + "enrolment-rehearsal")
-                .then()
-                .statusCode(201);
-
-        JsonPath problem = problem(
-                json(ON).put(FLEETS + "enrolment-rehearsal/machines/x/licence").then(), 409);
-
-        given().delete(FLEETS + "enrolment-rehearsal").then().statusCode(204);
-        assertThat(problem.getString("type")).isEqualTo("urn:hotfleet:problem:not-live");
-    }
-
-    @Test
     void aSwitchIsOnOrOff() {
         problem(json("{\"enabled\": \"maybe\"}").put(MACHINE + "/licence").then(), 400);
         problem(json("{}").put(MACHINE + "/opt-in").then(), 400);

@@ -6,7 +6,6 @@ import static io.hotfleet.licensing.Rest.problem;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.licensing.Golden;
 import io.hotfleet.licensing.MovableClock;
 import io.hotfleet.licensing.Rest;
 import io.hotfleet.windows.WindowsBuild;
@@ -281,22 +280,6 @@ class OnboardingTest {
     void withoutATokenNobodyGetsIn() {
         problem(json(connecting("hw-1", "web-1")).post("/api/v1/connect").then(), 401);
         problem(connect("hfo_guessed", "hw-1", "web-1"), 401);
-    }
-
-    @Test
-    void rehearsalsTakeNobodyIn() {
-        json(Golden.body("put-fleet"))
-                .put(FLEETS + "onboarding-rehearsal")
-                .then()
-                .statusCode(201);
-
-        problem(
-                json("{}")
-                        .post(FLEETS + "onboarding-rehearsal/onboarding-tokens")
-                        .then(),
-                409);
-
-        given().delete(FLEETS + "onboarding-rehearsal").then().statusCode(204);
     }
 
     @Test

@@ -25,7 +25,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import java.time.YearMonth;
-import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -90,10 +89,8 @@ class LiveStressResource {
         try {
             return inputs.of(fleet);
         } catch (CallRefused refused) {
-            for (ProblemType kept : List.of(ProblemType.FLEET_NOT_FOUND, ProblemType.NOT_LIVE)) {
-                if (kept.urn().equals(refused.type())) {
-                    throw new ProblemException(kept, refused.detail());
-                }
+            if (ProblemType.FLEET_NOT_FOUND.urn().equals(refused.type())) {
+                throw new ProblemException(ProblemType.FLEET_NOT_FOUND, refused.detail());
             }
             throw ApplyResponses.problem(refused);
         }

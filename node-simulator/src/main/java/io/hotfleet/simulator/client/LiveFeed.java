@@ -12,7 +12,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.eclipse.microprofile.rest.client.annotation.ClientHeaderParam;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
@@ -38,30 +37,21 @@ public interface LiveFeed {
     @Path("fleets/{fleet}/reports")
     Taken report(@PathParam("fleet") FleetId fleet, List<UpdateReport> reports);
 
-    /// patch-service 0.4.0 and earlier refuse this request.
     @GET
     @Path("fleets/{fleet}/halted-commands")
     Halted halted(@PathParam("fleet") FleetId fleet);
 
     /// @param commands the ids of those that a block, hold or freeze stops before their next step
-    /// @param superseded by id, what the node is offered instead; patch-service 0.5.0 sends neither this nor the
-    ///     next
+    /// @param superseded by id, what the node is offered instead
     /// @param peersDown by id, a machine that the node needs in order to restart
-    /// @param refused by id, why the engine refuses the restart; patch-service 0.6.0 does not send it
+    /// @param refused by id, why the engine refuses the restart
     record Halted(
             Set<Long> commands,
             Map<Long, List<String>> superseded,
             Map<Long, String> peersDown,
             Map<Long, String> refused,
             Set<Long> withdrawn) {
-        public static final Halted NONE = new Halted(Set.of(), null, null, null, null);
-
-        public Halted {
-            superseded = Objects.requireNonNullElse(superseded, Map.of());
-            peersDown = Objects.requireNonNullElse(peersDown, Map.of());
-            refused = Objects.requireNonNullElse(refused, Map.of());
-            withdrawn = Objects.requireNonNullElse(withdrawn, Set.of());
-        }
+        public static final Halted NONE = new Halted(Set.of(), Map.of(), Map.of(), Map.of(), Set.of());
 
         public Halted withRefused(Map<Long, String> others) {
             return new Halted(commands, superseded, peersDown, others, withdrawn);

@@ -32,7 +32,6 @@ public final class ScenarioRecords {
         @ClientQueryParam(name = "limit", value = "1000")
         Rollouts rollouts(@PathParam("fleet") FleetId fleet);
 
-        /// patch-service 0.5.0 refuses this request.
         @GET
         @Path("fleets/{fleet}/missing-updates")
         MissingUpdates missingUpdates(@PathParam("fleet") FleetId fleet);

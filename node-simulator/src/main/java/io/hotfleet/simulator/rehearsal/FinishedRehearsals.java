@@ -57,7 +57,6 @@ class FinishedRehearsals {
                 report.to(),
                 SyntheticManifests.sha256(bytes),
                 1,
-                List.of(),
                 0,
                 0);
         if (store.insertFinished(done, key, bytes)) {

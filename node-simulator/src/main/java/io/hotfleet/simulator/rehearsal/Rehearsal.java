@@ -6,8 +6,6 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 import java.time.Instant;
-import org.hibernate.annotations.JdbcTypeCode;
-import org.hibernate.type.SqlTypes;
 
 /// A rehearsal as its table holds it. Queries leave the request and the report where they are: both may have megabytes.
 @Entity
@@ -47,13 +45,6 @@ class Rehearsal {
     String requestHash;
 
     int attempt;
-
-    /// Ids of its fleets in the other services.
-    @JdbcTypeCode(SqlTypes.ARRAY)
-    @Column(name = "plays")
-    String[] runs;
-
-    boolean cleaned;
 
     long reports;
 

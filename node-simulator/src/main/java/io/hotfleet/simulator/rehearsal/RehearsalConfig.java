@@ -20,16 +20,6 @@ interface RehearsalConfig {
     @WithDefault("15s")
     Duration retryAfter();
 
-    /// The number of attempts to delete the fleets that rehearsals of version 0.2 or earlier left behind.
-    /// Each attempt is
-    /// retried for `hotfleet.call.patience`.
-    @WithDefault("5")
-    int removalAttemptsMax();
-
-    /// The delay between those attempts.
-    @WithDefault("10s")
-    Duration removalPause();
-
     /// How often a running rehearsal reports its progress.
     @WithDefault("500ms")
     Duration progressEvery();

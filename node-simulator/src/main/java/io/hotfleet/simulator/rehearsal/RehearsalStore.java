@@ -1,7 +1,6 @@
 package io.hotfleet.simulator.rehearsal;
 
 import io.hotfleet.postgres.EntityTransaction;
-import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.simulator.rehearsal.recovery.Ownership;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.hibernate.exception.ConstraintViolationException;
 import org.hibernate.reactive.mutiny.Mutiny;
 
@@ -23,7 +21,7 @@ class RehearsalStore {
     private static final int ID_DIGITS = 12;
     private static final String SHOWN = """
             select r.id, r.createdAt, r.endedAt, r.state, r.reason, r.fleet, r.servers, r.from, r.to, r.requestHash,
-              r.attempt, r.runs, r.reports, r.rounds
+              r.attempt, r.reports, r.rounds
             from Rehearsal r\s""";
     private static final String RUNNING = """
             update versioned Rehearsal r set r.state = 'RUNNING'
@@ -32,9 +30,6 @@ class RehearsalStore {
             update versioned Rehearsal r set r.state = :state, r.reason = :reason, r.endedAt = :endedAt,
               r.reports = :reports, r.rounds = :rounds, r.report = :report, r.request = null
             where r.id = :id and r.state in ('QUEUED', 'RUNNING') and (r.attempt = :attempt or :state = 'CANCELLED')""";
-    private static final String CLEANED = """
-            update versioned Rehearsal r set r.cleaned = true
-            where r.id = :id and r.runs = :runs and r.state not in ('QUEUED', 'RUNNING')""";
 
     private final Ownership ownership;
 
@@ -56,7 +51,6 @@ class RehearsalStore {
             String to,
             String requestHash,
             int attempt,
-            String[] runs,
             long reports,
             long rounds) {
         StoredRehearsal stored() {
@@ -71,7 +65,6 @@ class RehearsalStore {
                     to,
                     requestHash,
                     attempt,
-                    Stream.of(runs).map(FleetId::new).toList(),
                     reports,
                     rounds);
         }
@@ -91,13 +84,12 @@ class RehearsalStore {
         return persist(fresh);
     }
 
-    /// Inserts a rehearsal that ran elsewhere, and so has no fleets to remove.
+    /// Inserts a rehearsal that ran elsewhere.
     ///
     /// @return false if another rehearsal has the key
     boolean insertFinished(StoredRehearsal rehearsal, String key, byte[] report) {
         Rehearsal fresh = row(rehearsal, key);
         fresh.endedAt = rehearsal.endedAt();
-        fresh.cleaned = true;
         fresh.report = report;
         return persist(fresh);
     }
@@ -114,7 +106,6 @@ class RehearsalStore {
         fresh.idempotencyKey = key;
         fresh.requestHash = rehearsal.requestHash();
         fresh.attempt = rehearsal.attempt();
-        fresh.runs = runs(rehearsal);
         fresh.owner = ownership.name();
         return fresh;
     }
@@ -156,18 +147,6 @@ class RehearsalStore {
                 .setParameter("attempt", ended.attempt()));
     }
 
-    /// Its fleets are gone: those that were asked for, if there are no others by now.
-    void cleaned(StoredRehearsal rehearsal) {
-        changed(session -> session.createMutationQuery(CLEANED)
-                .setParameter("id", rehearsal.id())
-                .setParameter("runs", runs(rehearsal)));
-    }
-
-    List<StoredRehearsal> uncleaned() {
-        return list(session ->
-                shown(session, "where not r.cleaned and r.state not in ('QUEUED', 'RUNNING') order by r.number"));
-    }
-
     Optional<StoredRehearsal> find(String id) {
         return list(session -> shown(session, "where r.id = :id").setParameter("id", id)).stream()
                 .findFirst();
@@ -206,9 +185,8 @@ class RehearsalStore {
                 .map(Optional::ofNullable));
     }
 
-    /// @return false where its fleets may still be in the other services
-    boolean deleteCleaned(String id) {
-        return changed(session -> session.createMutationQuery("delete Rehearsal r where r.id = :id and r.cleaned")
+    void delete(String id) {
+        changed(session -> session.createMutationQuery("delete Rehearsal r where r.id = :id")
                 .setParameter("id", id));
     }
 
@@ -224,9 +202,5 @@ class RehearsalStore {
 
     private static Mutiny.SelectionQuery<Shown> shown(Mutiny.Session session, String rest) {
         return session.createSelectionQuery(SHOWN + rest, Shown.class);
-    }
-
-    private static String[] runs(StoredRehearsal rehearsal) {
-        return rehearsal.runs().stream().map(FleetId::value).toArray(String[]::new);
     }
 }

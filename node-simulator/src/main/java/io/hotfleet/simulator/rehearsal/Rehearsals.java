@@ -33,7 +33,6 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -56,7 +55,6 @@ class Rehearsals {
     private final RehearsalStore store;
     private final StoredRequests requests;
     private final Ownership ownership;
-    private final FleetRemoval removals;
     private final RehearsalConfig config;
     private final Clock clock;
     private final MeterRegistry metrics;
@@ -69,7 +67,7 @@ class Rehearsals {
 
     /// What is kept of rehearsals, and who has them.
     @Singleton
-    record Storage(RehearsalStore store, StoredRequests requests, Ownership ownership, FleetRemoval removals) {}
+    record Storage(RehearsalStore store, StoredRequests requests, Ownership ownership) {}
 
     Rehearsals(ServedVendorData vendor, Tools tools, Storage storage, RehearsalConfig config) {
         this.vendor = vendor;
@@ -82,7 +80,6 @@ class Rehearsals {
         this.store = storage.store();
         this.requests = storage.requests();
         this.ownership = storage.ownership();
-        this.removals = storage.removals();
         this.config = config;
         this.places = new Semaphore(config.runningMax());
     }
@@ -206,10 +203,9 @@ class Rehearsals {
         }
         StoredRehearsal stored = store.require(id);
         if (stored.state().isFinal()) {
-            removals.forget(stored);
+            store.delete(id);
         } else {
             store.end(stored.ended(clock.instant(), new RehearsalState.Cancelled()), null);
-            removals.begin(stored);
         }
     }
 
@@ -234,14 +230,11 @@ class Rehearsals {
             return Optional.empty();
         }
         Optional<StoredRehearsal> begun = store.findByKey(key);
-        begun.filter(rehearsal -> !rehearsal.requestHash().equals(fingerprint)
-                        && !request.hadFingerprint(rehearsal.requestHash()))
-                .ifPresent(rehearsal -> {
-                    throw new ProblemException(
-                            ProblemType.IDEMPOTENCY_KEY_REUSED,
-                            "The Idempotency-Key belongs to rehearsal " + rehearsal.id()
-                                    + ", which another request created.");
-                });
+        begun.filter(rehearsal -> !rehearsal.requestHash().equals(fingerprint)).ifPresent(rehearsal -> {
+            throw new ProblemException(
+                    ProblemType.IDEMPOTENCY_KEY_REUSED,
+                    "The Idempotency-Key belongs to rehearsal " + rehearsal.id() + ", which another request created.");
+        });
         return begun.map(StoredRehearsal::id);
     }
 
@@ -257,7 +250,6 @@ class Rehearsals {
                 plan.terms().period().to().toString(),
                 fingerprint,
                 FIRST,
-                List.of(),
                 0,
                 0);
     }
@@ -272,7 +264,6 @@ class Rehearsals {
     private RunSet again(StoredRehearsal stored, Claim claim) {
         RehearsalPlan plan = prepare(requests.request(claim));
         Log.infof("Rerunning interrupted rehearsal %s, attempt %d", stored.id(), claim.attempt());
-        removals.begin(stored);
         return new RunSet(plan);
     }
 
@@ -377,9 +368,6 @@ class Rehearsals {
         underWay.remove(live.id(), live);
         live.end();
         ownership.letGo(live.id());
-        if (!live.isLeft()) {
-            removals.remove(live.stored());
-        }
         places.release();
     }
 }

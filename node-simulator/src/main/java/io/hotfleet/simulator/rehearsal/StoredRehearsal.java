@@ -2,15 +2,12 @@ package io.hotfleet.simulator.rehearsal;
 
 import io.hotfleet.report.rehearsal.Progress;
 import io.hotfleet.report.rehearsal.RehearsalView;
-import io.hotfleet.rest.FleetId;
 import java.time.Instant;
-import java.util.List;
 
 /// A rehearsal as the database keeps it, without its report.
 ///
 /// @param endedAt null while it is under way
 /// @param attempt counts its runs from 1; who runs an earlier one has lost it
-/// @param runs ids of the fleets that version 0.2 or earlier created for it in the other services
 /// @param reports acknowledged in all; rounds likewise
 record StoredRehearsal(
         String id,
@@ -23,7 +20,6 @@ record StoredRehearsal(
         String to,
         String requestHash,
         int attempt,
-        List<FleetId> runs,
         long reports,
         long rounds) {
     StoredRehearsal counted(Progress progress) {
@@ -36,19 +32,7 @@ record StoredRehearsal(
 
     private StoredRehearsal with(Instant at, RehearsalState now, long reportsSoFar, long roundsSoFar) {
         return new StoredRehearsal(
-                id,
-                createdAt,
-                at,
-                now,
-                fleet,
-                servers,
-                from,
-                to,
-                requestHash,
-                attempt,
-                runs,
-                reportsSoFar,
-                roundsSoFar);
+                id, createdAt, at, now, fleet, servers, from, to, requestHash, attempt, reportsSoFar, roundsSoFar);
     }
 
     RehearsalView view(RehearsalState current) {

@@ -4,27 +4,19 @@ import io.hotfleet.domain.catalog.Lineage;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.hotpatch.signature.SignatureFault;
 import io.hotfleet.rehearsal.simulation.StrategyRunner;
-import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.client.Licensing;
-import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.packages.VerifiedPackages;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/// Gives rehearsals their packages from patch-service, and removes old fleets from both services.
+/// Gives rehearsals their packages from patch-service.
 @ApplicationScoped
 public class ServiceFleets implements RunFleets {
-    private final Licensing licensing;
-    private final Patch patch;
     private final VerifiedPackages packages;
 
-    public ServiceFleets(@RestClient Licensing licensing, @RestClient Patch patch, VerifiedPackages packages) {
-        this.licensing = licensing;
-        this.patch = patch;
+    public ServiceFleets(VerifiedPackages packages) {
         this.packages = packages;
     }
 
@@ -45,11 +37,5 @@ public class ServiceFleets implements RunFleets {
                         .flatMap(lineage -> packages.findCurrent(lineage.product(), lineage.kb())
                                 .fault())
                         .map(SignatureFault::code)));
-    }
-
-    @Override
-    public void remove(FleetId id) {
-        patch.delete(id);
-        licensing.delete(id);
     }
 }

@@ -1,4 +1,4 @@
-/// What a rehearsal needs of the other services besides vendor data: signed packages, and the removal of old fleets.
+/// What a rehearsal needs of the other services besides vendor data: signed packages.
 @NullMarked
 package io.hotfleet.simulator.remote;
 

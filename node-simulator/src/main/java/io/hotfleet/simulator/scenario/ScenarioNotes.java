@@ -7,7 +7,6 @@ import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.rehearsal.scenario.ScenarioJudge;
 import io.hotfleet.report.scenario.ScenarioVerdict.Finding;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.ScenarioRecords;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -64,10 +63,6 @@ class ScenarioNotes {
     }
 
     List<MissingUpdate> missingUpdates(FleetId fleet) {
-        try {
-            return patch.missingUpdates(fleet).items();
-        } catch (CallRefused byOlderService) {
-            return List.of();
-        }
+        return patch.missingUpdates(fleet).items();
     }
 }

@@ -44,7 +44,6 @@ public class FakeFeed implements LiveFeed {
     private final Map<Long, List<String>> superseded = new HashMap<>();
     private final Map<Long, String> peersDown = new HashMap<>();
     private long id;
-    private boolean rejectsCauses;
 
     /// Asks machines for a release.
     public synchronized void ask(Instant at, String kb, String... machines) {
@@ -108,13 +107,7 @@ public class FakeFeed implements LiveFeed {
         return new HashSet<>(states);
     }
 
-    /// As patch-service 0.2 does.
-    public synchronized void rejectCauses() {
-        rejectsCauses = true;
-    }
-
     public synchronized void forget() {
-        rejectsCauses = false;
         open.clear();
         heard.clear();
         ended.clear();
@@ -148,9 +141,6 @@ public class FakeFeed implements LiveFeed {
 
     @Override
     public synchronized Taken report(FleetId fleet, List<UpdateReport> reports) {
-        if (rejectsCauses && reports.stream().anyMatch(report -> report.cause() != null)) {
-            throw new CallRefused("patch-service", "POST reports", 400, "/0/cause: is not a known field");
-        }
         List<UpdateReport> fresh = fresh(reports);
         fresh.forEach(this::apply);
         received.addAll(reports);

@@ -9,13 +9,9 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotfleet.domain.catalog.KnownIssue;
-import io.hotfleet.domain.eligibility.Fact;
-import io.hotfleet.domain.eligibility.Facts;
-import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.Licensing.FactChange;
-import io.hotfleet.simulator.client.Licensing.Lifetime;
 import io.hotfleet.simulator.vendor.PatchVendorData;
 import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
 import io.quarkus.test.junit.QuarkusTest;
@@ -72,13 +68,8 @@ class HttpServicesTest {
 
     @Test
     void requestsAreThoseOfTheContract() throws IOException {
-        for (int i = 0; i < 2; i++) {
-            answers.add(new Answer(200, "{\"items\": []}"));
-        }
+        answers.add(new Answer(200, "{\"items\": []}"));
 
-        licensing.putFleet(
-                new FleetId("f"),
-                new Lifetime(Instant.parse("2024-12-31T00:00:00Z"), Instant.parse("2026-03-02T00:00:00Z")));
         licensing.patchMachines(
                 new FleetId("f"),
                 List.of(new FactChange(
@@ -86,8 +77,7 @@ class HttpServicesTest {
                         Instant.parse("2025-01-01T00:09:00Z"),
                         FactChanges.fromJson(Map.of("vbs", "running")))));
 
-        assertThat(asked.stream().map(Asked::body))
-                .containsExactly(json("licensing/put-fleet.json"), json("licensing/patch-machines.json"));
+        assertThat(asked.stream().map(Asked::body)).containsExactly(json("licensing/patch-machines.json"));
     }
 
     @Test
@@ -106,34 +96,6 @@ class HttpServicesTest {
                         List.of(),
                         List.of(26_200),
                         List.of("KB5072753")));
-    }
-
-    @Test
-    void verdictOfAStoredMachineIsReadAsTheContractSays() throws IOException {
-        JsonNode verdict = json("licensing/eligibility-response.json").at("/items/0");
-        answers.add(new Answer(200, "{\"items\": [{\"machine\": \"m1\", \"eligibility\": " + verdict + "}]}"));
-
-        assertThat(licensing
-                        .machines(new FleetId("f"), null)
-                        .items()
-                        .getFirst()
-                        .eligibility()
-                        .gates()
-                        .getFirst()
-                        .remedy())
-                .isEqualTo(Remedy.ENABLE_VBS);
-    }
-
-    @Test
-    void factsTravelWithoutWhatIsNotKnown() {
-        answers.add(new Answer(200, "{\"items\": []}"));
-
-        licensing.putMachines(
-                new FleetId("f"),
-                List.of(new Licensing.MachineFacts("m1", null, Facts.passing().with(Fact.VBS, Facts.UNKNOWN))));
-
-        assertThat(asked.getFirst().body().at("/0/facts").has("vbs")).isFalse();
-        assertThat(asked.getFirst().body().at("/0/facts/optIn").asBoolean()).isTrue();
     }
 
     private void answer(HttpExchange exchange) throws IOException {

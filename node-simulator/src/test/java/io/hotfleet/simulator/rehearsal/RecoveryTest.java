@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
-import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.RecoveryProfile;
 import io.hotfleet.simulator.rehearsal.recovery.Ownership;
 import io.hotfleet.simulator.remote.InMemoryRunFleets;
 import io.quarkus.runtime.ShutdownEvent;
-import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
@@ -55,9 +53,6 @@ class RecoveryTest {
     RehearsalStore store;
 
     @Inject
-    FleetRemoval removals;
-
-    @Inject
     Recovery replays;
 
     @Inject
@@ -95,19 +90,15 @@ class RecoveryTest {
     }
 
     @Test
-    void theFleetOfAnEarlierReleaseIsRemovedAndTheRequestGoesWithTheEnd() throws InterruptedException, SQLException {
+    void theRequestGoesWithTheEnd() throws InterruptedException, SQLException {
         String id = beginAndHold(FLEET);
         restart();
         assertThat(stored(id, "request is not null")).isEqualTo("t");
-        FleetId left = new FleetId(id + "-HOTPATCH");
-        fleets.ids().add(left);
-        change(id, "plays = '{%s}'".formatted(left));
 
         gate.countDown();
         lookUntilAttempt(id, 2);
         events(id);
 
-        await().atMost(LIMIT).until(() -> !fleets.ids().contains(left));
         assertThat(stored(id, "request is not null")).isEqualTo("f");
     }
 
@@ -203,7 +194,7 @@ class RecoveryTest {
     private void restart() {
         rehearsals.stop(new ShutdownEvent());
         awaitNobodyPlays();
-        removals.start(new StartupEvent());
+        ownership.giveUpFormer();
     }
 
     private void awaitNobodyPlays() {

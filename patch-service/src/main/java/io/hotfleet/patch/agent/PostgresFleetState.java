@@ -4,28 +4,22 @@ import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.planner.cluster.ClusterState;
-import io.hotfleet.planner.intake.AppliedReport;
-import io.hotfleet.planner.machine.Node;
-import io.hotfleet.planner.rollout.RingProgress;
-import io.hotfleet.planner.steps.FleetState;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.unit.UnitStore;
 import io.hotfleet.postgres.Transaction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/// A fleet's state in PostgreSQL, for one transaction that holds the lock of the fleet's row. Live fleets and
-/// rehearsals through the services both use it.
+/// The [UnitStore] of a fleet whose lock the transaction holds.
 @NullMarked
-public final class PostgresFleetState implements FleetState {
-    private static final String POSITION = "update fleet set clock = $2, cursor = $3, swept = $4 where fleet = $1";
+public final class PostgresFleetState implements UnitStore {
+    private static final String POSITION = "update fleet set clock = $2, cursor = $3 where fleet = $1";
 
     private final Transaction transaction;
     private final FleetRow fleet;
@@ -35,7 +29,6 @@ public final class PostgresFleetState implements FleetState {
     private final StateWriter writer;
 
     private Position position;
-    private boolean ringsAssigned;
 
     public PostgresFleetState(Transaction transaction, FleetRow fleet, Topology topology) {
         this.transaction = transaction;
@@ -44,7 +37,7 @@ public final class PostgresFleetState implements FleetState {
         this.tables = new StateTables(transaction, fleet.number());
         this.loader = new UnitLoader(tables, topology);
         this.writer = new StateWriter(transaction, fleet.number());
-        this.position = new Position(fleet.clock(), fleet.cursor(), fleet.swept());
+        this.position = new Position(fleet.clock(), fleet.cursor());
     }
 
     @Override
@@ -55,7 +48,7 @@ public final class PostgresFleetState implements FleetState {
     @Override
     public void savePosition(Position position) {
         this.position = position;
-        transaction.write(POSITION, fleet.number(), (int) position.clock(), position.cursor(), position.swept());
+        transaction.write(POSITION, fleet.number(), (int) position.clock(), position.cursor());
     }
 
     @Override
@@ -63,13 +56,8 @@ public final class PostgresFleetState implements FleetState {
         return loader.load(Arrays.stream(units).mapToObj(topology::unit).toList());
     }
 
-    @Override
-    public Due loadDue(long before, int ring, int after, Set<Integer> skipped, int limit) {
-        return loader.due(tables.unitsDue(before, ring, limit + skipped.size() + 1, after), skipped, limit);
-    }
-
-    /// Loads the due units of a live fleet, of all rings and the longest overdue first. It reads an index that only
-    /// live fleets have, so an idle round costs the same at any size.
+    /// Loads the due units of all rings, the longest overdue first. It reads an index, so
+    /// an idle round costs the same at any size.
     public Due loadOverdue(long before, Set<Integer> skipped, int limit) {
         return loader.due(tables.unitsDue(before, limit + skipped.size() + 1), skipped, limit);
     }
@@ -91,59 +79,5 @@ public final class PostgresFleetState implements FleetState {
         }
         writer.units(units);
         writer.clusters(clusters);
-    }
-
-    @Override
-    public void saveReports(List<AppliedReport> reports) {
-        SortedMap<Integer, Node> nodes = new TreeMap<>();
-        List<ReportHistory.Entry> history = new ArrayList<>(reports.size());
-        for (AppliedReport one : reports) {
-            nodes.put(one.report().machine(), one.after());
-            history.add(new ReportHistory.Entry(fleet.number(), one));
-        }
-        writer.nodes(List.copyOf(nodes.values()));
-        ReportHistory.add(transaction, history);
-    }
-
-    @Override
-    public boolean assignRings() {
-        boolean assigned = !ringsAssigned && RingTables.deal(transaction, fleet, topology);
-        ringsAssigned = true;
-        return assigned;
-    }
-
-    @Override
-    public Map<Integer, Integer> settledOffers() {
-        return RingTables.settled(transaction, fleet.number());
-    }
-
-    @Override
-    public Map<RingProgress.Key, RingProgress.Tally> ringTallies() {
-        return RingTables.tallies(transaction, fleet.number());
-    }
-
-    @Override
-    public void saveRingTallies(Map<RingProgress.Key, RingProgress.Tally> changed) {
-        RingTables.write(transaction, fleet.number(), changed);
-    }
-
-    @Override
-    public void wakeRing(int ring, long minute) {
-        RingTables.wake(transaction, fleet.number(), ring, minute);
-    }
-
-    @Override
-    public OptionalInt lowestActiveRing(long before, Set<Integer> skipped) {
-        return RingTables.active(transaction, fleet.number(), skipped, before);
-    }
-
-    @Override
-    public long earliestRelated() {
-        return tables.earliest(topology.dependencies().units());
-    }
-
-    @Override
-    public boolean isIdleWithUnitsDue(long before) {
-        return RingTables.waiting(transaction, fleet.number(), before);
     }
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.agent;
 
 import io.hotfleet.patch.agent.changes.Capabilities;
+import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.machinekey.MachineQuota;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.FleetCall;
@@ -33,12 +34,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Exchange", description = "The agents' reports and commands")
 class ReportResource {
     private final ReportWriter writer;
-    private final SyncService sync;
+    private final LiveFleets fleets;
     private final MachineQuota quota = new MachineQuota("reports");
 
-    ReportResource(ReportWriter writer, SyncService sync) {
+    ReportResource(ReportWriter writer, LiveFleets fleets) {
         this.writer = writer;
-        this.sync = sync;
+        this.fleets = fleets;
     }
 
     void register(@Observes StartupEvent start, FastPath fast) {
@@ -67,7 +68,7 @@ class ReportResource {
     @APIResponse(responseCode = "200", description = "The number of reports")
     @RunOnVirtualThread
     public ReportCount count(@PathParam("fleet") FleetId fleet) {
-        return sync.count(fleet);
+        return fleets.read(fleet, in -> ReportCount.of(in.sql(), in.fleet()));
     }
 
     private CompletionStage<ReportBuffer.Taken> take(FleetCall call, List<ReportBody> reports) {

@@ -36,11 +36,11 @@ final class ReportedMachines {
     private static final String FLEETS = """
             select f.id, f.fleet, f.version, l.real_ms, l.fleet_ms, l.factor, l.heartbeat_seconds is not null,
               coalesce(l.lost_until, 0)
-            from fleet f left join live_fleet l using (fleet) where f.id = any($1)""";
+            from fleet f join live_fleet l using (fleet) where f.id = any($1)""";
 
     /// A withdrawn command keeps its own copy, so that a late report can still answer it.
     private static final String COMMANDS = """
-            select u.unit, u.at, u.due, u.rested_from, u.settled, u.command, u.command_at, u.command_machine, u.command_fix,
+            select u.unit, u.at, u.due, u.rested_from, u.deferrals, u.command, u.command_at, u.command_machine, u.command_fix,
               u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, k.id,
               u.command_others
             from (
@@ -50,7 +50,7 @@ final class ReportedMachines {
               cross join lateral (
                 select * from open_command where fleet = k.fleet and command = k.command for update) o
               cross join lateral (
-                select unit, at, due, rested_from, settled, command, command_at, command_machine, command_fix, command_kb,
+                select unit, at, due, rested_from, deferrals, command, command_at, command_machine, command_fix, command_kb,
                   command_hotpatch, command_restart, command_roles, command_reason, command_others
                 from unit where fleet = k.fleet and unit = o.unit and command = k.command and o.withdrawn is null
                 union all
@@ -104,9 +104,6 @@ final class ReportedMachines {
         Fleet fleet = fleets.get(id);
         if (fleet == null) {
             throw new FleetNotFound(id);
-        }
-        if (fleet.clock() == null) {
-            throw LiveFleetTables.notLive(id);
         }
         return fleet;
     }
@@ -214,7 +211,7 @@ final class ReportedMachines {
     private Map<FleetId, Fleet> fleets(Future<RowSet<Row>> rows) {
         if (fleets.isEmpty()) {
             for (Row row : Transaction.await(rows)) {
-                FleetClock clock = row.getLong(3) == null ? null : LiveFleetTables.clock(row, 3);
+                FleetClock clock = LiveFleetTables.clock(row, 3);
                 fleets.put(
                         new FleetId(row.getString(0)),
                         new Fleet(row.getInteger(1), row.getInteger(2), clock, row.getBoolean(6), row.getLong(7)));

@@ -4,7 +4,6 @@ import io.hotfleet.api.Counts;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.UnknownReferences;
-import io.hotfleet.inventory.vendor.EarlierWording;
 import io.hotfleet.inventory.vendor.Section;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.postgres.EntityTransaction;
@@ -65,9 +64,7 @@ class ReleaseImport {
         int replaced = 0;
         for (int i = 0; i < rows.size(); i++) {
             StoredRelease old = known.get(StoredRelease.Key.of(rows.get(i)));
-            Release row = old == null
-                    ? rows.get(i)
-                    : EarlierWording.updated(rows.get(i).replacing(old.release()), old.release());
+            Release row = old == null ? rows.get(i) : rows.get(i).replacing(old.release());
             if (old == null) {
                 created.add(StoredRelease.of(row, true));
             } else if (!old.release().equals(row)) {

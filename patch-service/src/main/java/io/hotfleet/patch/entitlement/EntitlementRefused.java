@@ -1,13 +1,10 @@
 package io.hotfleet.patch.entitlement;
 
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.rest.ProblemType;
-
-/// A list that licensing-service did not sign for this fleet: nothing of it is kept.
-final class EntitlementRefused extends ProblemException {
+/// A list of entitlements is not one that licensing-service has signed for the fleet.
+final class EntitlementRefused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     EntitlementRefused(String what) {
-        super(ProblemType.ENTITLEMENT_REFUSED, "The entitlement list was rejected: " + what);
+        super("The entitlement list was rejected: " + what);
     }
 }

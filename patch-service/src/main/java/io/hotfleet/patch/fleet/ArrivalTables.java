@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Inserts the rows of new clusters and machines.
 @NullMarked
-record ArrivalTables(Transaction sql, FleetRow fleet, boolean live) {
+record ArrivalTables(Transaction sql, FleetRow fleet) {
     private static final String ADD_CLUSTER = """
             insert into cluster (fleet, unit, name, witness, roles, nodes, window_text, fingerprint, witness_host,
               storage_spaces_direct, dynamic_quorum)
@@ -32,9 +32,9 @@ record ArrivalTables(Transaction sql, FleetRow fleet, boolean live) {
             select $1, n.machine, 0, n.kb, n.baseline, n.on_track, true, 0, 0, 0, 0, 0, 0, 0, 0, 0
             from unnest($2::int[], $3::text[], $4::text[], $5::bool[]) n (machine, kb, baseline, on_track)""";
     private static final String ADD_UNITS = """
-            insert into unit as u (fleet, unit, ring, at, due, rested_from, settled, live)
-            select $1, n.unit, 0, 0, min(n.due), 0, 0, $4 from unnest($2::int[], $3::int[]) n (unit, due) group by n.unit
-            on conflict (fleet, unit) do update set due = least(u.due, excluded.due) where u.live or u.command is null""";
+            insert into unit as u (fleet, unit, ring, at, due, rested_from)
+            select $1, n.unit, 0, 0, min(n.due), 0 from unnest($2::int[], $3::int[]) n (unit, due) group by n.unit
+            on conflict (fleet, unit) do update set due = least(u.due, excluded.due)""";
     private static final int ROWS_THAT_COUNT = 500;
     private static final String TAKEN_FOR_SMALL =
             "select from pg_class where oid = to_regclass($1) and reltuples < $2::int";
@@ -42,13 +42,11 @@ record ArrivalTables(Transaction sql, FleetRow fleet, boolean live) {
     /// @param clusters with their fingerprints
     /// @param joining the registered machines that become their nodes
     void addClusters(Map<RegisteredCluster, String> clusters, Set<String> joining) {
-        if (live) {
-            new ListedNodes(sql, fleet)
-                    .requireNoMachineOf(clusters.keySet().stream()
-                            .flatMap(cluster -> cluster.nodes().stream())
-                            .filter(node -> !joining.contains(node))
-                            .toList());
-        }
+        new ListedNodes(sql, fleet)
+                .requireNoMachineOf(clusters.keySet().stream()
+                        .flatMap(cluster -> cluster.nodes().stream())
+                        .filter(node -> !joining.contains(node))
+                        .toList());
         clusters.forEach((cluster, fingerprint) -> sql.write(
                 ADD_CLUSTER,
                 fleet.number(),
@@ -88,19 +86,17 @@ record ArrivalTables(Transaction sql, FleetRow fleet, boolean live) {
                 c.of(one -> one.machine().domain(), String[]::new));
         sql.write(ADD_NODES, fleet.number(), numbers, c.of(one -> one.start().kb(), String[]::new), baselines, onTrack);
         sql.write(
-                ADD_UNITS, fleet.number(), units, c.of(one -> minute(one.start().due()), Integer[]::new), live);
+                ADD_UNITS, fleet.number(), units, c.of(one -> minute(one.start().due()), Integer[]::new));
         refreshStatistics(fleet.machines() + arrivals.size(), "machine", "node", "unit");
-        if (live) {
-            new ListedNodes(sql, fleet)
-                    .requireNoneOf(arrivals.stream()
-                            .filter(one -> !one.listed())
-                            .map(one -> one.machine().name())
-                            .toList());
-            NodeTallies tallies = new NodeTallies();
-            arrivals.forEach(one -> tallies.enter(fleet.number(), one.machine().product(), one.node()));
-            tallies.writeUnderLock(sql);
-            Heartbeats.registered(sql, fleet.number(), List.of(numbers));
-        }
+        new ListedNodes(sql, fleet)
+                .requireNoneOf(arrivals.stream()
+                        .filter(one -> !one.listed())
+                        .map(one -> one.machine().name())
+                        .toList());
+        NodeTallies tallies = new NodeTallies();
+        arrivals.forEach(one -> tallies.enter(fleet.number(), one.machine().product(), one.node()));
+        tallies.writeUnderLock(sql);
+        Heartbeats.registered(sql, fleet.number(), List.of(numbers));
     }
 
     /// NEVER is stored as null.

@@ -21,8 +21,8 @@ record ConversionTables(Transaction sql, FleetRow fleet) {
 
     /// The machine brings the start of its soak along.
     private static final String JOIN = """
-            insert into unit as u (fleet, unit, ring, at, due, rested_from, settled, live)
-            select fleet, $3, 0, 0, $4, rested_from, 0, live from unit where fleet = $1 and unit = $2
+            insert into unit as u (fleet, unit, ring, at, due, rested_from)
+            select fleet, $3, 0, 0, $4, rested_from from unit where fleet = $1 and unit = $2
             on conflict (fleet, unit) do update set rested_from = greatest(u.rested_from, excluded.rested_from)""";
 
     private static final String EMPTIED = """

@@ -9,18 +9,15 @@ import io.vertx.sqlclient.Row;
 /// @param started its first minute
 /// @param clock the minute before which everything is decided
 /// @param cursor id of the last command
-/// @param swept number of the last unit that was asked for what is due before the clock
 /// @param topology count of changes to its machines and clusters, `entitlements` to those
 /// @param ringed the topology for which units were given their rings
-/// @param reports counts the reports that have kept `topology`. The columns `topology` and `ringed` include them, so
-///     that an instance of 0.7.0 notices each one during an upgrade
+/// @param reports counts the reports that have kept `topology`
 public record FleetRow(
         int number,
         FleetId id,
         long started,
         long clock,
         long cursor,
-        int swept,
         int units,
         int machines,
         int topology,
@@ -28,7 +25,7 @@ public record FleetRow(
         int ringed,
         int reports) {
     static final String COLUMNS =
-            "fleet, id, started, clock, cursor, swept, units, machines, topology - reports, entitlements, ringed - reports, reports";
+            "fleet, id, started, clock, cursor, units, machines, topology, entitlements, ringed, reports";
 
     static FleetRow of(Row row) {
         return new FleetRow(
@@ -42,8 +39,7 @@ public record FleetRow(
                 row.getInteger(7),
                 row.getInteger(8),
                 row.getInteger(9),
-                row.getInteger(10),
-                row.getInteger(11));
+                row.getInteger(10));
     }
 
     /// The minute of its last round, or else of its start.

@@ -2,7 +2,6 @@ package io.hotfleet.patch.fleet;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.domain.catalog.Catalogue;
-import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.patch.catalog.Catalogues;
 import io.hotfleet.patch.entitlement.EntitlementTables;
 import io.hotfleet.patch.packaging.PackageDigests;
@@ -39,8 +38,7 @@ public class Fleets {
     static final String KEEP = "select " + FleetRow.COLUMNS + " from fleet where id = $1 for key share";
     static final String READ = "select " + FleetRow.COLUMNS + " from fleet where id = $1";
     private static final String SIZE = "select count(*) from machine where fleet = $1";
-    private static final String TOLD =
-            "select version, coalesce(edited, definition), releases from fleet where fleet = $1";
+    private static final String TOLD = "select version, coalesce(edited, definition) from fleet where fleet = $1";
 
     private final ObjectMapper json;
     private final Catalogues catalogues;
@@ -106,7 +104,7 @@ public class Fleets {
     /// What is known of a fleet, as of its row.
     public KnownFleet known(Transaction transaction, FleetRow row) {
         KnownFleet before = remembered(row.number());
-        return known(transaction, row, before, edition(transaction, row, before));
+        return known(transaction, row, before, told(transaction, row.number(), before));
     }
 
     /// The same, but reads only the blocks as long as nothing else has changed.
@@ -197,7 +195,7 @@ public class Fleets {
     /// The plan alone, for requests that enter machines.
     public FleetPlan plan(Transaction transaction, FleetRow row) {
         KnownFleet before = remembered(row.number());
-        Edition edition = edition(transaction, row, before);
+        Edition edition = told(transaction, row.number(), before);
         if (before == null) {
             rememberPlan(row.number(), null, edition);
         }
@@ -226,13 +224,6 @@ public class Fleets {
         return catalogues.current().await().atMost(CATALOGUE_WAIT_MAX);
     }
 
-    private Edition edition(Transaction transaction, FleetRow row, KnownFleet before) {
-        if (before != null && !before.plan().definition().live()) {
-            return new Edition(before.plan(), before.edits());
-        }
-        return told(transaction, row.number(), before);
-    }
-
     /// @param before what is known of it already; null if nothing
     private Edition told(Transaction transaction, int fleet, KnownFleet before) {
         Supplier<Blocks> blocks = new BlockTables(transaction).inEffect(fleet);
@@ -240,15 +231,6 @@ public class Fleets {
         int edits = told.getInteger(0);
         boolean same = before != null && before.edits() == edits;
         FleetDefinition definition = same ? before.plan().definition() : read(told.getString(1), FleetDefinition.class);
-        if (!definition.live()) {
-            Catalogue stored = Catalogue.of(List.of(read(told.getString(2), Release[].class)));
-            return new Edition(
-                    new FleetPlan(
-                            definition,
-                            stored.withKnownIssues(catalogue().knownIssues())
-                                    .withOtherUpdates(catalogue().otherUpdates())),
-                    edits);
-        }
         Catalogue now = catalogue();
         FleetPlan plan = same && before.plan().published() == now
                 ? before.plan()

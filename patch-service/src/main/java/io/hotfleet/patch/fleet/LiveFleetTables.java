@@ -4,12 +4,9 @@ import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.rest.ProblemType;
 import io.vertx.sqlclient.Row;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The rows of live fleets.
@@ -43,20 +40,8 @@ public final class LiveFleetTables {
                 fleet.rebootTimeoutSeconds());
     }
 
-    /// Refuses a rehearsal's fleet.
-    public static LiveFleet require(Transaction transaction, int fleet, FleetId id) {
-        return find(transaction, fleet).orElseThrow(() -> notLive(id));
-    }
-
-    public static ProblemException notLive(FleetId id) {
-        return new ProblemException(
-                ProblemType.NOT_LIVE,
-                "Fleet '%s' belongs to a rehearsal; this operation needs a live fleet.".formatted(id));
-    }
-
-    /// Empty for a rehearsal's fleet.
-    public static Optional<LiveFleet> find(Transaction transaction, int fleet) {
-        return transaction.list(READ, LiveFleetTables::fleet, fleet).stream().findFirst();
+    public static LiveFleet read(Transaction transaction, int fleet) {
+        return transaction.list(READ, LiveFleetTables::fleet, fleet).getFirst();
     }
 
     /// A live fleet, and the versions of what its plan is made of.

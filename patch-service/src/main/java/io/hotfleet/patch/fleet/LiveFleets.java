@@ -80,7 +80,7 @@ public record LiveFleets(Database database, Fleets fleets, Clock clock) {
         List<LiveFleetTables.Versioned> found =
                 LiveFleetTables.current(transaction, id).get();
         FleetRow row = rows.get().stream().findFirst().orElseThrow(() -> new FleetNotFound(id));
-        LiveFleetTables.Versioned live = found.stream().findFirst().orElseThrow(() -> LiveFleetTables.notLive(id));
+        LiveFleetTables.Versioned live = found.stream().findFirst().orElseThrow(() -> new FleetNotFound(id));
         return new LiveTransaction(transaction, row, live, clock.instant().truncatedTo(ChronoUnit.MILLIS), fleets);
     }
 }

@@ -60,12 +60,11 @@ public final class MachineNames {
     List<NamedMachine> read(FleetId id, Collection<String> names) {
         return database.snapshotByKeys(transaction -> {
             int fleet = fleets.read(transaction, id).number();
-            LiveFleetTables.require(transaction, fleet, id);
             return read(transaction, id, fleet, names);
         });
     }
 
-    /// The same for who knows that the fleet is live, and its number.
+    /// The same for a caller that knows the fleet's number.
     public List<NamedMachine> read(Transaction transaction, FleetId id, int fleet, Collection<String> names) {
         if (readingAhead.tryAcquire()) {
             try {

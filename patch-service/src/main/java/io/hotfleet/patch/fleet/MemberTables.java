@@ -74,14 +74,13 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
             update machine set reported_roles = $3, claimed_cluster = $4, claimed_product = $5, claim_dismissed = $6,
               hardware_id = $7, vms = $8, domain = $9, reported = $10
             where fleet = $1 and machine = $2""";
-    private static final String COUNT_REPORT =
-            "update fleet set reports = reports + 1, topology = topology + 1, ringed = ringed + 1 where fleet = $1";
+    private static final String COUNT_REPORT = "update fleet set reports = reports + 1 where fleet = $1";
     private static final String START =
             "update machine set baseline = $3, on_track = $4, unknown_since = $5 where fleet = $1 and machine = $2";
     private static final String NODE =
             "update node set kb = $3, baseline = $4, on_track = $5 where fleet = $1 and machine = $2";
     private static final String CHANGED =
-            "update fleet set units = units + $2, machines = machines + $3, topology = topology + 1, swept = 0 where fleet = $1";
+            "update fleet set units = units + $2, machines = machines + $3, topology = topology + 1 where fleet = $1";
     private static final String DEFINE =
             "update fleet set edited = $2, version = version + 1 where fleet = $1 and edited is distinct from $2";
     private static final String DECLARED =
@@ -126,7 +125,6 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
         readClusters(CLUSTERS + " order by unit", fleet())
                 .forEach(cluster -> roster.clusters.put(cluster.name(), cluster));
         new GroupTables(sql, fleet()).all().forEach(group -> roster.groups.put(group.name(), group));
-        roster.predatesReportedRoles = TopologyTables.predatesReportedRoles(sql, fleet());
         return roster;
     }
 
@@ -415,7 +413,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
     }
 
     private ArrivalTables arrivals() {
-        return new ArrivalTables(sql, row, LiveFleetTables.find(sql, fleet()).isPresent());
+        return new ArrivalTables(sql, row);
     }
 
     private StateTables states() {

@@ -67,7 +67,7 @@ public final class Restores {
         List<FleetId> ids = transaction.list(REAL_FLEETS, row -> new FleetId(row.getString(0)));
         for (FleetId id : ids) {
             FleetRow row = fleets.lock(transaction, id);
-            long minute = LiveFleetTables.require(transaction, row.number(), id).minute(now, row.clock());
+            long minute = LiveFleetTables.read(transaction, row.number()).minute(now, row.clock());
             new Restore(new HoldTables(transaction, row.number()), minute).begin(now);
         }
         return ids;

@@ -21,19 +21,12 @@ final class TopologyTables {
             from cluster c cross join lateral (select * from cluster_state where fleet = $1 and unit = c.unit offset 0) s
             where c.fleet = $1 order by c.unit""";
 
-    /// A fleet of an earlier data format has no basis until its first round.
+    /// A fleet has no basis until its first round.
     private static final String RINGS = """
             select unit, kept_ring from unit where fleet = $1 and kept_ring is not null
               and (select coalesce(ring_basis, $2) = $2 from live_fleet where fleet = $1)""";
 
     private TopologyTables() {}
-
-    static boolean predatesReportedRoles(Transaction transaction, int fleet) {
-        return transaction
-                        .rows("select from live_fleet where fleet = $1 and predates_reported_roles", fleet)
-                        .size()
-                > 0;
-    }
 
     static Topology load(Transaction transaction, FleetRow fleet, FleetDefinition definition) {
         TopologyBuilder reading = new TopologyBuilder(fleet.machines(), fleet.units());
@@ -67,17 +60,15 @@ final class TopologyTables {
                             row.getString(5));
                 },
                 fleet.number());
-        if (definition.live() && definition.policy().rings().size() > 1) {
+        if (definition.policy().rings().size() > 1) {
             transaction.read(
                     RINGS,
                     row -> reading.ring(row.getInteger(0), row.getInteger(1)),
                     fleet.number(),
                     RingAssignment.basis(definition.policy(), definition.seed()));
         }
-        reading.predatesReportedRoles(definition.live() && predatesReportedRoles(transaction, fleet.number()));
         new GroupTables(transaction, fleet.number()).all().forEach(reading::group);
         reading.reports(fleet.reports());
-        Topology topology = reading.build(fleet.topology(), definition.policy(), definition.seed());
-        return definition.live() ? topology : topology.withoutSource();
+        return reading.build(fleet.topology(), definition.policy(), definition.seed());
     }
 }

@@ -17,9 +17,7 @@ public final class UnknownMachine extends ProblemException {
     public UnknownMachine(List<Fault> faults) {
         super(
                 ProblemType.UNKNOWN_MACHINE,
-                "%s: %s."
-                        .formatted(
-                                faults.getFirst().pointer(), faults.getFirst().detail()),
+                "%s: %s.".formatted(faults.getFirst().where(), faults.getFirst().detail()),
                 faults);
     }
 

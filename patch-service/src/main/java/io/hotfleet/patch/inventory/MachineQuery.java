@@ -11,14 +11,12 @@ import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.report.check.ComplianceReport;
 import io.hotfleet.rest.Parameters;
-import io.hotfleet.rest.openapi.ParameterOrder;
 import io.hotfleet.windows.MachineRole;
 import jakarta.ws.rs.QueryParam;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
-import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
@@ -98,51 +96,39 @@ final class MachineQuery {
     String unhealthy;
 
     @QueryParam("ring")
-    @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "1"))
     @Nullable
     String ring;
 
     @QueryParam("baselineDue")
-    @Parameter(
-            description = "Whether it is BLOCKED only by a baseline that it is going to get",
-            extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
+    @Parameter(description = "Whether it is BLOCKED only by a baseline that it is going to get")
     @Schema(enumeration = {"true", "false"})
     @Nullable
     String baselineDue;
 
     @QueryParam("agent")
-    @Parameter(
-            description = "Its agent's version, or `unknown`, `none`, `report-only` or `self-test-failed`",
-            extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
+    @Parameter(description = "Its agent's version, or `unknown`, `none`, `report-only` or `self-test-failed`")
     @Nullable
     String agent;
 
     @QueryParam("security")
-    @Parameter(
-            description = "Whether it has the security updates of all products",
-            extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
+    @Parameter(description = "Whether it has the security updates of all products")
     MachineSecurity.@Nullable SecurityState security;
 
     @QueryParam("missing")
-    @Parameter(
-            description = "The KB of a missing security update other than the month's Windows update",
-            extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
+    @Parameter(description = "The KB of a missing security update other than the month's Windows update")
     @Nullable
     String missing;
 
     @QueryParam("restartPending")
-    @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
     @Schema(enumeration = {"true", "false"})
     @Nullable
     String restartPending;
 
     @QueryParam("protection")
-    @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "3"))
     @Nullable
     Protection protection;
 
     @QueryParam("overdue")
-    @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "3"))
     @Schema(enumeration = {"true", "false"})
     @Nullable
     String overdue;
@@ -150,15 +136,12 @@ final class MachineQuery {
     @QueryParam("lacks")
     @Parameter(
             description =
-                    "Any KB or CVE: the machines that lack its fixes, or may lack them. An unknown one is refused with 404",
-            extensions = @Extension(name = ParameterOrder.ADDED, value = "4"))
+                    "Any KB or CVE: the machines that lack its fixes, or may lack them. An unknown one is refused with 404")
     @Nullable
     String lacks;
 
     @QueryParam("state")
-    @Parameter(
-            description = "The state in `standing`",
-            extensions = @Extension(name = ParameterOrder.ADDED, value = "5"))
+    @Parameter(description = "The state in `standing`")
     @Nullable
     ServerState state;
 

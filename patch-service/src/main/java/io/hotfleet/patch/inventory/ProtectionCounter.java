@@ -27,9 +27,8 @@ public final class ProtectionCounter {
         ProtectionCounter counter =
                 new ProtectionCounter(new ProtectionAssessor(Minutes.instant(minute), plan.catalogue(), policy));
         tallies.forEach((group, sums) -> {
-            // During an upgrade, an instance of the earlier version moves machines without these two sums.
-            long withoutVbs = Math.clamp(sums.withoutVbs(), 0, sums.machines());
-            long failedWithoutVbs = Math.clamp(sums.failedWithoutVbs(), 0, withoutVbs);
+            long withoutVbs = sums.withoutVbs();
+            long failedWithoutVbs = sums.failedWithoutVbs();
             counter.add(group.product(), group.kb(), sums.machines() - withoutVbs, sums.failed() - failedWithoutVbs);
             counter.add(
                     group.product(),

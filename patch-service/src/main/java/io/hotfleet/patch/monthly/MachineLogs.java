@@ -1,6 +1,5 @@
 package io.hotfleet.patch.monthly;
 
-import io.hotfleet.api.UncodedDetail;
 import io.hotfleet.assessment.monthly.MachineLog;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.fleet.Policy;
@@ -150,7 +149,7 @@ final class MachineLogs {
 
     private static MonthlyEventKind cause(Row row) {
         String stored = row.getString("cause");
-        return switch (stored == null ? UncodedDetail.cause(row.getString("state")) : RestartCause.valueOf(stored)) {
+        return switch (stored == null ? RestartCause.UNKNOWN : RestartCause.valueOf(stored)) {
             case STOP_ERROR -> MonthlyEventKind.STOP_ERROR;
             case POWER_LOSS -> MonthlyEventKind.POWER_LOSS;
             case CLEAN, UNKNOWN -> MonthlyEventKind.RESTARTED;

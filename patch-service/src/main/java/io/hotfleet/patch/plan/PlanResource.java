@@ -4,7 +4,6 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.UpdatePlan;
-import io.hotfleet.patch.compatibility.ReleasedPlans;
 import io.hotfleet.patch.fleet.Audiences;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.renewal.FleetRenewal;
@@ -63,12 +62,11 @@ class PlanResource {
                 fleets.read(fleet, in -> in.known().plan().definition().policy())
                         .tables());
         // A policy that cannot work is the plan's first diagnostic.
-        return ReleasedPlans.forAnyClient(
-                plan.withPatchGroups(found)
-                        .with(found.forLiveFleet().questions().stream()
-                                .map(ColumnQuestion::warning)
-                                .toList()),
-                fleets.read(fleet, problems::current).stream()
+        return plan.withPatchGroups(found)
+                .with(found.forLiveFleet().questions().stream()
+                        .map(ColumnQuestion::warning)
+                        .toList())
+                .withProblems(fleets.read(fleet, problems::current).stream()
                         .filter(problem -> problem.kind() != ProblemKind.POLICY)
                         .map(problem -> problem.view(audiences.ofCaller(fleet), FleetProblem.SHOWN_MAX))
                         .toList());

@@ -42,7 +42,7 @@ final class LicensingClock {
         } catch (ServiceUnavailable e) {
             return false;
         } catch (CallRefused e) {
-            // It is of an earlier version, or has no simulated fleet of this name.
+            // It has no simulated fleet of this name.
             Log.debugf("licensing-service does not follow the clock of fleet %s: %s", id, e.getMessage());
         }
         if (sent.size() >= REMEMBERED_MAX) {

@@ -6,7 +6,6 @@ import io.hotfleet.planner.rollout.MachineRequest;
 import io.hotfleet.planner.rollout.MachineRequest.Scope;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.rest.openapi.ParameterOrder;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -20,8 +19,6 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.NullMarked;
@@ -50,8 +47,7 @@ class RequestPreviewResource {
             @RestQuery @NotEmpty List<String> targets,
             @RestQuery @Nullable String rollout,
             @RestQuery @Min(1) @Max(MachineRequest.MINUTES_MAX) @Nullable Integer expiresInMinutes,
-            @RestQuery @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
-                    boolean passFreeze) {
+            @RestQuery boolean passFreeze) {
         Scope scope = RequestScopes.checked(action, targets, rollout, passFreeze, "");
         int minutes = Objects.requireNonNullElse(expiresInMinutes, MachineRequest.MINUTES_DEFAULT);
         return requests.read(fleet, all -> all.preview("", scope, minutes, Remark.NONE));

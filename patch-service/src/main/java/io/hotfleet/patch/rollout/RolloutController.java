@@ -1,6 +1,5 @@
 package io.hotfleet.patch.rollout;
 
-import io.hotfleet.patch.agent.SyncService;
 import io.hotfleet.patch.agent.changes.ChangeFeeds;
 import io.hotfleet.patch.fleet.FleetNotFound;
 import io.hotfleet.patch.fleet.FleetWorkers;
@@ -59,7 +58,7 @@ public final class RolloutController {
     private static final int HURRIED_MAX = 100;
 
     private final LiveFleets fleets;
-    private final SyncService sync;
+    private final RoundMeters roundMeters;
     private final Terms terms;
     private final Leadership leadership;
     private final HeartbeatWriter heartbeats;
@@ -84,7 +83,7 @@ public final class RolloutController {
     @Singleton
     record Tools(
             LiveFleets fleets,
-            SyncService sync,
+            RoundMeters roundMeters,
             HeartbeatWriter heartbeats,
             ChangeFeeds changes,
             RolloutEvents publisher,
@@ -97,7 +96,7 @@ public final class RolloutController {
 
     RolloutController(Tools tools, Terms terms, Leadership leadership, ControllerConfig config, MeterRegistry metrics) {
         this.fleets = tools.fleets();
-        this.sync = tools.sync();
+        this.roundMeters = tools.roundMeters();
         this.heartbeats = tools.heartbeats();
         this.changes = tools.changes();
         this.publisher = tools.publisher();
@@ -196,7 +195,7 @@ public final class RolloutController {
             if (hasEffect || due.cause() == Cause.NEWS) {
                 changedUnits.add(id, turn.memory().counts().uncounted());
             }
-            sync.decided(id, turn.result());
+            roundMeters.decided(id, turn.result());
             if (!turn.result().commands().isEmpty()) {
                 changes.changed(id);
             }

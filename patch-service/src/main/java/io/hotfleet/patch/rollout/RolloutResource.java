@@ -19,7 +19,6 @@ import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.ProblemException;
-import io.hotfleet.rest.openapi.ParameterOrder;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.validation.Valid;
@@ -39,8 +38,6 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -65,15 +62,6 @@ class RolloutResource {
 
     private RestResponse<RolloutView> steer(SteeredRollout target, RolloutAction action) {
         return rollouts.steer(target, action, caller.get().subject()).answer();
-    }
-
-    /// In a generated client, `reason` has the position that `If-Match` had in release 6561f71d. A program written for
-    /// that release passes its entity tag there, and must not lose its protection against concurrent changes.
-    private RestResponse<RolloutView> steerAsFirstReleased(SteeredRollout target, ActionKind kind) {
-        if (target.ifMatch == null && target.reason != null && target.reason.matches("\"\\d+\"")) {
-            target.ifMatch = target.reason;
-        }
-        return steer(target, new RolloutAction.Plain(kind));
     }
 
     @GET
@@ -141,7 +129,7 @@ class RolloutResource {
             summary = "Pause a rollout",
             description = "Commands whose installer has not begun are withdrawn. `finishing` names the other machines.")
     public RestResponse<RolloutView> pause(@Valid @BeanParam SteeredRollout target) {
-        return steerAsFirstReleased(target, ActionKind.PAUSE);
+        return steer(target, new RolloutAction.Plain(ActionKind.PAUSE));
     }
 
     @POST
@@ -152,7 +140,7 @@ class RolloutResource {
             description = "The failures so far are accepted: they raise the failure limit of their ring."
                     + " An undone rollout starts again with its first ring, once its update has been unblocked.")
     public RestResponse<RolloutView> resume(@Valid @BeanParam SteeredRollout target) {
-        return steerAsFirstReleased(target, ActionKind.RESUME);
+        return steer(target, new RolloutAction.Plain(ActionKind.RESUME));
     }
 
     @POST
@@ -163,7 +151,7 @@ class RolloutResource {
             description =
                     "Commands whose installer has not begun are withdrawn. Machines without its release wait for a later one.")
     public RestResponse<RolloutView> abort(@Valid @BeanParam SteeredRollout target) {
-        return steerAsFirstReleased(target, ActionKind.ABORT);
+        return steer(target, new RolloutAction.Plain(ActionKind.ABORT));
     }
 
     @POST
@@ -174,10 +162,7 @@ class RolloutResource {
             description =
                     "Each of them uninstalls it, returns to its baseline and restarts, under the same windows, holds,"
                             + " quorum and slots as any restart. Abort the rollout to stop the removal.")
-    public RestResponse<RolloutView> undo(
-            @Valid @BeanParam SteeredRollout target,
-            @RestQuery @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
-                    boolean passFreeze) {
+    public RestResponse<RolloutView> undo(@Valid @BeanParam SteeredRollout target, @RestQuery boolean passFreeze) {
         return steer(target, new RolloutAction.Undo(null, passFreeze));
     }
 
@@ -198,10 +183,7 @@ class RolloutResource {
             description = "The response is the rollout that removes it. A cumulative update that shared its rollout"
                     + " with a hotpatch gets its own.")
     public RestResponse<RolloutView> undoUpdate(
-            @Valid @BeanParam SteeredRollout target,
-            @PathParam("kb") String kb,
-            @RestQuery @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
-                    boolean passFreeze) {
+            @Valid @BeanParam SteeredRollout target, @PathParam("kb") String kb, @RestQuery boolean passFreeze) {
         return steer(target, new RolloutAction.Undo(kb, passFreeze));
     }
 
@@ -268,8 +250,7 @@ class RolloutResource {
     public RestResponse<RolloutView> expedite(
             @Valid @BeanParam SteeredRollout target,
             @Valid @BeanParam UrgencyQuery options,
-            @RestQuery @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
-                    boolean passFreeze) {
+            @RestQuery boolean passFreeze) {
         return steer(target, options.urgency(passFreeze));
     }
 

@@ -255,7 +255,7 @@ class RolloutService {
     private <T> T read(FleetId fleet, Function<Reading, T> work) {
         return database.snapshotByKeys(transaction -> {
             FleetRow row = fleets.read(transaction, fleet);
-            LiveFleet live = LiveFleetTables.require(transaction, row.number(), fleet);
+            LiveFleet live = LiveFleetTables.read(transaction, row.number());
             List<Rollout> all =
                     new RolloutTables(transaction, row.number()).all().get();
             return work.apply(new Reading(transaction, row, live, live.minute(clock.instant(), row.clock()), all));

@@ -1,14 +1,12 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.agent.RingTables;
 import io.hotfleet.patch.planner.store.BlockTables;
 import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.patch.planner.store.MessageColumn;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Remark;
-import io.hotfleet.planner.rollout.RingProgress;
 import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
@@ -23,7 +21,6 @@ import java.time.Instant;
 import java.time.YearMonth;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -170,11 +167,6 @@ final class RolloutTables implements RolloutStore {
     }
 
     @Override
-    public void copyApproval(RolloutId from, RolloutId to) {
-        transaction.write(COPY_APPROVAL, fleet, from.value(), to.value());
-    }
-
-    @Override
     public void remark(Rollout rollout, Remark remark) {
         transaction.write(REMARK, fleet, rollout.key().id().value(), rollout.version(), remark.by(), remark.note());
         if (rollout.state() instanceof RolloutState.Running) {
@@ -185,11 +177,6 @@ final class RolloutTables implements RolloutStore {
     @Override
     public void block(@Nullable RolloutId undone, String kb, Blocks.Block block, Instant real) {
         new BlockTables(transaction).put(fleet, kb, block, real, undone == null ? null : undone.value());
-    }
-
-    @Override
-    public Map<RingProgress.Key, RingProgress.Tally> earlierRings() {
-        return RingTables.tallies(transaction, fleet);
     }
 
     private static Rollout rollout(Row row) {

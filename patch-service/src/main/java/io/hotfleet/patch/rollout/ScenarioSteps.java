@@ -90,7 +90,7 @@ final class ScenarioSteps {
         }
         FleetRound.Turn turn = done.get().turn();
         tools.changedUnits().add(id, turn.memory().counts().uncounted());
-        tools.sync().decided(id, turn.result());
+        tools.roundMeters().decided(id, turn.result());
         tools.publisher().publish(turn.events());
         if (memories.size() >= REMEMBERED_MAX) {
             memories.clear();

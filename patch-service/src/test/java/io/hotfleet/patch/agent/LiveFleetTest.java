@@ -77,14 +77,6 @@ class LiveFleetTest {
                 .isTrue();
     }
 
-    @Test
-    void aRehearsalIsNotLive() {
-        Api.put("fleets/not-live", "{\"strategy\": \"HOTPATCH\", \"from\": \"2025-01\", \"to\": \"2025-12\"}")
-                .ok();
-
-        assertThat(Api.call("GET", "fleets/not-live/changes", null).status()).isEqualTo(409);
-    }
-
     private static JsonNode report(int seq, String outcome, JsonNode command) {
         return Api.post("fleets/live/reports", """
                 [{"machine": "a", "seq": %d, "outcome": "%s", "state": "LOADING", "command": %s, "kb": %s, "downSeconds": 480}]""".formatted(seq, outcome, command.get("id"), command.get("kb")))

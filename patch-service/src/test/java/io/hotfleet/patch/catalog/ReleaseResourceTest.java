@@ -231,20 +231,6 @@ class ReleaseResourceTest {
     }
 
     @Test
-    void aShippedReleaseWithItsEarlierNoteIsUnchanged() {
-        String address = "/api/v1/releases/windows-server-2025/KB5066835";
-        String shipped = when().get(address).asString();
-        String note = JsonPath.from(shipped).getString("note");
-        String earlier = shipped.replace(
-                note, "carried the Oct 2025 feature-licensing bug (enrolment stuck / licence expiry) on Arc machines");
-        assertThat(earlier).isNotEqualTo(shipped);
-
-        post("[" + earlier + "]").statusCode(200).body("unchanged", is(1));
-
-        when().get(address).then().body("note", is(note));
-    }
-
-    @Test
     void otherContentForAKnownReleaseIsAConflictThatNamesTheFields() {
         post("[" + ROW.formatted("test-conflict", "KB9000001", "KB9000001", "first") + "]")
                 .statusCode(200);

@@ -99,22 +99,6 @@ class ReportsAcrossInstancesTest extends LiveTest {
         assertThat(topology(leader).guestsOf(1)).containsExactly("dc-1", "dc-2");
     }
 
-    /// An instance of 0.7.0 knows only the column `topology`.
-    @Test
-    void anOlderInstanceNoticesAListAndItsOwnChangesAreNoticed() {
-        int revision = topology(leader).revision();
-        int stored = storedRevision();
-        other.run(id, in -> list(in, "hv-1"));
-        assertThat(storedRevision()).isEqualTo(stored + 1);
-
-        other.run(id, in -> {
-            in.sql().write("update machine set vms = null where fleet = $1", in.fleet());
-            in.sql().write("update fleet set topology = topology + 1 where fleet = $1", in.fleet());
-        });
-        assertThat(topology(leader).revision()).isEqualTo(revision + 1);
-        assertThat(topology(leader).guestsOf(2)).isEmpty();
-    }
-
     private static void list(LiveTransaction in, String host, String... guests) {
         new ReportedGuests(in)
                 .report(
@@ -134,11 +118,5 @@ class ReportsAcrossInstancesTest extends LiveTest {
                 .map(obstacle -> obstacle.code().name())
                 .findFirst()
                 .orElse(""));
-    }
-
-    private int storedRevision() {
-        return leader.read(id, in -> in.sql()
-                .list("select topology from fleet where fleet = $1", row -> row.getInteger(0), in.fleet())
-                .getFirst());
     }
 }

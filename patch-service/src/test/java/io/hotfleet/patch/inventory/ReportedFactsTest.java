@@ -176,16 +176,13 @@ class ReportedFactsTest extends LiveTest {
     }
 
     @Test
-    void aFleetFromAnEarlierVersionTakesPilotsFromReportedRolesOnlyAfterAConfirmation() {
-        start("{" + AUTO + ", " + RINGS + "}", "a", "b", "c", "d");
-        fleets.run(new FleetId(fleet.id()), in -> in.sql()
-                .write("update live_fleet set predates_reported_roles = true where fleet = $1", in.fleet()));
+    void reportedRolesGetNoPilotsWhileThePolicyLimitsThemToDeclaredOnes() {
+        start("{" + AUTO + ", " + RINGS + ", 'pilotRoles': 'declared'}", "a", "b", "c", "d");
         settle(Duration.ofMinutes(1));
         List<String> broad = inRing("broad");
         haveRole("sql-server", broad.subList(0, 2));
         settle(Duration.ofMinutes(1));
         assertThat(inRing("broad")).isEqualTo(broad);
-        assertThat(problems("POLICY")).singleElement().asString().contains("sql-server", "pilotRoles");
 
         Api.put(fleet.path("/policy"), ("{" + AUTO + ", " + RINGS + ", 'pilotRoles': 'all'}").replace('\'', '"'))
                 .ok();

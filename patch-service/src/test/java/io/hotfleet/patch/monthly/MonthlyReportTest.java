@@ -16,8 +16,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class MonthlyReportTest extends LiveTest {
@@ -147,9 +145,8 @@ class MonthlyReportTest extends LiveTest {
                 .isEqualTo(provisional);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"state = 'other words'", "cause = null"})
-    void aCrashIsKnownByItsCauseOrByTheWordsOfAnEarlierVersion(String change) {
+    @Test
+    void aCrashIsKnownByItsCause() {
         inJanuary("{}").machines(null, List.of("crashing"));
         for (String cause : List.of("STOP_ERROR", "POWER_LOSS", "CLEAN")) {
             fleet.report("crashing", Map.of("outcome", "RESTARTED", "cause", cause));
@@ -157,7 +154,7 @@ class MonthlyReportTest extends LiveTest {
         settle(DAY);
 
         database.inTransaction(transaction -> transaction.rows(
-                "update history set " + change + " where fleet = (select fleet from fleet where id = $1)",
+                "update history set state = 'other words' where fleet = (select fleet from fleet where id = $1)",
                 fleet.id().toString()));
 
         assertThat(january().machines().getFirst().events())

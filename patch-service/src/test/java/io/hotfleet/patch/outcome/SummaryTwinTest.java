@@ -94,7 +94,9 @@ class SummaryTwinTest {
     /// The first machines are the nodes of a cluster with one generic role each; machines get their numbers in order.
     private static void enter(String id) {
         Api.call("DELETE", "fleets/" + id, null);
-        Api.put("fleets/" + id, "{\"strategy\": \"HOTPATCH\", \"from\": \"2025-01\", \"to\": \"2025-12\"}")
+        Api.put(
+                        "fleets/" + id,
+                        "{\"strategy\": \"HOTPATCH\", \"clock\": {\"at\": \"2025-01-01T00:00:00Z\", \"factor\": 0}}")
                 .ok();
         List<String> nodes = Stream.iterate(1, n -> n <= NODES, n -> n + 1)
                 .map("m-%02d"::formatted)

@@ -7,14 +7,13 @@ import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.testing.Api;
-import io.hotfleet.patch.testing.Signer;
+import io.hotfleet.patch.testing.Seeds;
 import io.hotfleet.planner.ahead.FleetChange;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,11 +119,10 @@ class ChangePreviewResourceTest {
 
     @Test
     void applyPlansWithTheFactsThatTheFilesAdd() {
-        Api.put(fleet + "/entitlements", Map.of("jws", Signer.sign(json("""
+        Seeds.entitle(id.value(), json("""
                         {'iss': 'hotfleet-licensing', 'fleet': '%s', 'validUntil': '2030-01-01T00:00:00Z', 'entitlements': [
                           {'machine': 't', 'hotpatch': true, 'gates': [], 'from': '2025-01-01T00:00:00Z'},
-                          {'machine': 's', 'hotpatch': false, 'gates': ['ARC'], 'from': '2025-01-01T00:00:00Z'}]}""".formatted(id)))))
-                .ok();
+                          {'machine': 's', 'hotpatch': false, 'gates': ['ARC'], 'from': '2025-01-01T00:00:00Z'}]}""".formatted(id)));
 
         JsonNode effect = Api.post(
                         fleet + "/declaration/preview", json(DECLARATION.replace("'number': 0", "'number': 1")))

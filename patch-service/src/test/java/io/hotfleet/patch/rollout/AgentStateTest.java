@@ -8,8 +8,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// The states that the Windows agent reports for an update that is not offered and for a failed health check.
 @QuarkusTest
@@ -17,15 +15,13 @@ class AgentStateTest extends LiveTest {
     private static final String UNHEALTHY = "health check failed: ERP is down";
 
     /// The second row is what an agent of version 0.2 sends.
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        DEFERRED | not offered by the update source; it offers nothing
-        FAILED   | the machine's update source does not offer it""")
-    void anUpdateThatIsNotOfferedIsNoFailureAndIsRetriedHourly(String outcome, String state) {
+    @Test
+    void anUpdateThatIsNotOfferedIsNoFailureAndIsRetriedHourly() {
+        String state = "not offered by the update source; it offers nothing";
         start("{\"failureGate\": {\"number\": 0}}");
         long command = fleet.commands().getFirst().get("id").asLong();
 
-        fleet.report("sql-1", Map.of("command", command, "kb", "KB5050009", "outcome", outcome, "state", state));
+        fleet.report("sql-1", Map.of("command", command, "kb", "KB5050009", "outcome", "DEFERRED", "state", state));
         pass(Duration.ZERO);
         pass(Duration.ofMinutes(50));
 

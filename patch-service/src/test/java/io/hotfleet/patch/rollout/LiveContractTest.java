@@ -85,14 +85,6 @@ class LiveContractTest extends LiveTest {
         assertThat(Api.post(fleet.path("/heartbeats"), "[{}]").status()).isEqualTo(400);
     }
 
-    @Test
-    void aRehearsalHasNoClock() {
-        Api.Answer answer = Api.put("fleets/no-clock", """
-                {"strategy": "HOTPATCH", "from": "2025-01", "to": "2025-12", "clock": {"factor": 2}}""");
-
-        assertThat(answer.status()).isEqualTo(400);
-    }
-
     private Instant at() {
         return Instant.parse(Api.get(fleet.path("/clock")).get("at").asText());
     }

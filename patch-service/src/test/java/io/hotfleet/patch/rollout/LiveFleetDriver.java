@@ -3,7 +3,7 @@ package io.hotfleet.patch.rollout;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.fleet.HeartbeatWriter;
 import io.hotfleet.patch.testing.Api;
-import io.hotfleet.patch.testing.Signer;
+import io.hotfleet.patch.testing.Seeds;
 import io.quarkus.arc.Arc;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -102,7 +102,7 @@ public final class LiveFleetDriver {
         }
         String claims =
                 Api.text(Map.of("iss", "hotfleet-licensing", "fleet", id, "validUntil", until, "entitlements", items));
-        Api.put(path("/entitlements"), Map.of("jws", Signer.sign(claims))).ok();
+        Seeds.entitle(id, claims);
         return this;
     }
 

@@ -27,7 +27,6 @@ class MembershipTest extends LiveTest {
             {"strategy": "%s", "clock": {"at": "%s"}, "heartbeatSeconds": %s}""";
     private static final String JANUARY = "2025-01-14T18:00:00Z";
     private static final String FEBRUARY = "2025-02-12T18:00:00Z";
-    private static final String REHEARSAL = "fleets/membership-rehearsal";
     private static final String NODE = """
             [{"machine": "%s", "product": "windows-server-2025", "kb": "%s", "cluster": "%s"}]""";
 
@@ -37,9 +36,7 @@ class MembershipTest extends LiveTest {
     }
 
     @AfterEach
-    void remove() {
-        Api.call("DELETE", REHEARSAL, null);
-    }
+    void remove() {}
 
     @Test
     void aJoinThatIsRepeatedIsANoOpAndAnotherBodyAConflict() {
@@ -90,20 +87,13 @@ class MembershipTest extends LiveTest {
     void refusesWhatIsWrong() {
         List<String> many = IntStream.range(0, 64).mapToObj(i -> "n-" + i).toList();
         cluster("large", many).ok();
-        Api.put(REHEARSAL, "{\"strategy\": \"HOTPATCH\", \"from\": \"2025-01\", \"to\": \"2025-12\"}")
-                .ok();
-        Api.put(REHEARSAL + "/clusters", "[{\"cluster\": \"sql\", \"nodes\": [\"sql-1\"]}]")
-                .ok();
 
         Answer tooMany = enter("n-64", "KB5048667", "large");
         Answer noCluster = enter("n-64", "KB5048667", "none");
-        Answer joining = Api.put(REHEARSAL + "/machines", NODE.formatted("sql-2", "KB5048667", "sql"));
-        Answer leaving = Api.call("DELETE", REHEARSAL + "/machines/sql-1", null);
         Answer nowhere = Api.call("DELETE", "fleets/nowhere/machines/sql-1", null);
 
         assertThat(tooMany.status()).isEqualTo(422);
         assertThat(noCluster.status()).isEqualTo(422);
-        assertThat(List.of(type(joining), type(leaving))).containsOnly("urn:hotfleet:problem:not-live");
         assertThat(nowhere.status()).isEqualTo(404);
     }
 

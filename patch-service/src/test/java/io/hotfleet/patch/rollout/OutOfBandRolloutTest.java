@@ -3,9 +3,7 @@ package io.hotfleet.patch.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.patch.testing.Api;
-import io.hotfleet.postgres.Database;
 import io.quarkus.test.junit.QuarkusTest;
-import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +17,6 @@ class OutOfBandRolloutTest extends OwnCatalogueTest {
     private static final String FIX = FEBRUARY + "-" + KB;
     private static final Duration UNTIL_FIX = Duration.ofDays(9);
     private static final List<String> ALL = List.of("a", "b", "c", "d");
-
-    @Inject
-    Database database;
 
     @BeforeEach
     void importReleases() {
@@ -40,20 +35,6 @@ class OutOfBandRolloutTest extends OwnCatalogueTest {
         settle(Duration.ZERO);
 
         assertThat(fleet.open()).hasSize(4);
-    }
-
-    @Test
-    void aReleaseThatAnEarlierVersionAbortedWithItsMonthStaysAborted() {
-        start("");
-        clock.move(UNTIL_FIX);
-        fleet.steer(FEBRUARY, "abort");
-        database.inTransaction(sql -> sql.rows(
-                "update rollout set opened = null where fleet = (select fleet from fleet where id = $1)", fleet.id()));
-
-        settle(Duration.ZERO);
-
-        assertThat(status(FIX)).isEqualTo("ABORTED");
-        assertThat(fleet.open()).isEmpty();
     }
 
     private void start(String fields) {

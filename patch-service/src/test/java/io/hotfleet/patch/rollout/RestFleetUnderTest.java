@@ -23,6 +23,7 @@ import io.hotfleet.patch.fleet.Restores;
 import io.hotfleet.patch.leadership.Terms;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.patch.testing.MovableClock;
+import io.hotfleet.patch.testing.Seeds;
 import io.hotfleet.patch.testing.SpecBodies;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
@@ -219,7 +220,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
 
     @Override
     public void requireFix(int machine) {
-        put("/fixes", List.of(Map.of("machine", name(machine))));
+        Seeds.requireFix(driver.id(), List.of(name(machine)));
     }
 
     @Override

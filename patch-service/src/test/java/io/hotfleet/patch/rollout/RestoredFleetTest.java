@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.fleet.Restores;
 import io.hotfleet.patch.testing.Api;
+import io.hotfleet.patch.testing.Seeds;
 import io.hotfleet.postgres.Statements;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -207,10 +208,7 @@ class RestoredFleetTest extends LiveTest {
     void aFixThatWasCarriedOutSinceIsNotRepeated() {
         List<String> names = List.of("answers", "states", "unfixed");
         inJanuary("{}").having("windows-server-2025", JANUARY).machines(null, names);
-        Api.put(
-                        fleet.path("/fixes"),
-                        names.stream().map(name -> Map.of("machine", name)).toList())
-                .ok();
+        Seeds.requireFix(fleet.id(), names);
         restore();
 
         fleet.report("answers", Map.of("command", 7, "outcome", "RESTARTED"));

@@ -83,7 +83,7 @@ class RolloutCountsTest extends LiveTest {
 
     private FleetRow round(Transaction transaction) {
         FleetRow row = fleets.lock(transaction, new FleetId(fleet.id()));
-        LiveFleet live = LiveFleetTables.require(transaction, row.number(), row.id());
+        LiveFleet live = LiveFleetTables.read(transaction, row.number());
         new FleetRound(
                         PostgresLiveState.context(
                                 transaction, row, live, fleets.known(transaction, row), clock.instant()),
@@ -95,7 +95,7 @@ class RolloutCountsTest extends LiveTest {
     private FleetRow compare(Transaction transaction) {
         FleetRow row = fleets.lock(transaction, new FleetId(fleet.id()));
         KnownFleet known = fleets.known(transaction, row);
-        LiveFleet live = LiveFleetTables.require(transaction, row.number(), row.id());
+        LiveFleet live = LiveFleetTables.read(transaction, row.number());
         List<Rollout> stored =
                 new RolloutTables(transaction, row.number()).all().get();
         List<Rollout> open =

@@ -46,18 +46,6 @@ class RolloutEditTest extends LiveTest {
     }
 
     @Test
-    void anEntityTagInPlaceOfTheReasonIsStillChecked() {
-        String seen = given().get(path()).header("ETag");
-
-        given().queryParam("reason", seen).post(path() + "/pause").then().statusCode(200);
-
-        for (String action : new String[] {"/pause", "/resume", "/abort"}) {
-            given().queryParam("reason", seen).post(path() + action).then().statusCode(412);
-        }
-        given().queryParam("reason", "4711").post(path() + "/resume").then().statusCode(200);
-    }
-
-    @Test
     void whoChangesNothingKeepsTheEntityTag() {
         String before = given().get(path()).header("ETag");
 

@@ -34,7 +34,7 @@ public record Review(
     /// @param id such as `ring:APP01`, for the request's `keepEdits`
     @Schema(name = "EditConflict")
     public record Conflict(String id, Text subject, boolean kept) {}
-    /// Stands for the review of an earlier version, which makes none.
+    /// For a result that has not been reviewed.
     public static final Review NONE = new Review(List.of(), List.of(), Map.of(), 0, 0, null, List.of());
 
     public Review with(@Nullable ChangePreview previewed) {

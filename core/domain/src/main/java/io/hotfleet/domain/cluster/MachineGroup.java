@@ -2,7 +2,6 @@ package io.hotfleet.domain.cluster;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +23,6 @@ public record MachineGroup(
 
     public MachineGroup {
         machines = List.copyOf(machines);
-        // The scenarios that 0.7.0 and earlier stored have no limits.
-        stated = Objects.requireNonNullElse(stated, GroupLimits.NONE);
     }
 
     public MachineGroup(String name, Kind kind, List<String> machines) {

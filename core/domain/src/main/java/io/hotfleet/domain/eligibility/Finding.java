@@ -8,7 +8,7 @@ import java.util.Objects;
 /// A gate that does not pass: the value found, the value required, and the remedy.
 ///
 /// @param command see [Step#mainCommand]
-/// @param steps empty in a response of an earlier version
+/// @param steps empty if a stored report has none
 /// @param foundMessage the code of `found`, as `wantedMessage` is of `wanted`; absent for a plain value
 public record Finding(
         Gate gate,

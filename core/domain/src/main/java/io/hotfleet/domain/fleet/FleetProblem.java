@@ -45,12 +45,6 @@ public record FleetProblem(
     /// How many machines a page, a plan or a terminal names.
     public static final int SHOWN_MAX = 5;
 
-    /// An older service sends no actions.
-    public FleetProblem {
-        suspects = suspects == null ? List.of() : suspects;
-        actions = actions == null ? List.of() : actions;
-    }
-
     /// The most urgent problem of an incident, with the others.
     public record Entry(FleetProblem problem, List<FleetProblem> related) {}
 

@@ -50,7 +50,7 @@ import org.jspecify.annotations.NullUnmarked;
 /// @param zone of freezes, and of the windows that state none; null for UTC
 /// @param schedules the text of each named schedule
 /// @param ringWindows by ring, a schedule or its name for the units that have no window of their own
-/// @param pilotRoles null for ALL, except in a live fleet that was created before version 0.5
+/// @param pilotRoles null for ALL
 /// @param hotpatchSchedule a schedule or its name, which hotpatches may use beside a machine's window
 /// @param extraWindows by ring, a schedule or its name that the machines which the ring names have
 ///     beside their own window

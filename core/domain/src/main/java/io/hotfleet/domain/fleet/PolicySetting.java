@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// To add a setting, declare it here with its type, label, default, place in the form and what weakens it. Add its
 /// component to `Policy` and `DeclaredPolicy`, the words of new choices to `ChangeText`, and a row to
-/// `docs/fleet-file.md`; then regenerate the references. Older clients cannot erase it. Only a new kind of value needs
-/// a `SettingType`, and `PolicyRoundTripTest` then needs samples of it.
+/// `docs/fleet-file.md`; then regenerate the references. A request that omits it keeps it. Only a new kind of value
+/// needs a `SettingType`, and `PolicyRoundTripTest` then needs samples of it.
 public final class PolicySetting<T> {
     private static final List<PolicySetting<?>> DEFINED = new ArrayList<>();
 

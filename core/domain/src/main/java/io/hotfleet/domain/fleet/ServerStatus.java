@@ -57,7 +57,7 @@ public record ServerStatus(
                 null);
     }
 
-    /// For the response of an earlier version, which has only the name of a [Protection].
+    /// For a line of a final report, which has only the name of a [Protection].
     public static ServerStatus ofProtection(String protection, @Nullable Exposure why) {
         return new ServerStatus(protection, null, why == null ? null : why.reason(), null, null);
     }

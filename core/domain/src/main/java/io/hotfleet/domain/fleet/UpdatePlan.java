@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// @param machines at least one entry for each machine: first those with a time, the earliest first
 /// @param warnings the diagnostics in English
 /// @param late absent if the policy has no deadline
-/// @param problems those that a live fleet has now; absent if there are none
-/// @param furtherDiagnostics those that an older client cannot translate; see [#received]
+/// @param problems those that the fleet has now; absent if there are none
 /// @param days for `month`, and for earlier months whose release is still to come
 /// @param patchGroups by machine, of those whose ring has another name
 @NullMarked
@@ -50,14 +49,12 @@ public record UpdatePlan(
         List<LateMachines> late,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FleetProblem> problems,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Diagnostic> furtherDiagnostics,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectionDays> days,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> patchGroups) {
     private static final int MORNING_HOUR = 6;
 
     public UpdatePlan {
         patchGroups = patchGroups == null ? Map.of() : patchGroups;
-        furtherDiagnostics = furtherDiagnostics == null ? List.of() : furtherDiagnostics;
         days = days == null ? List.of() : days;
         problems = problems == null ? List.of() : problems;
     }
@@ -87,7 +84,6 @@ public record UpdatePlan(
                 diagnostics,
                 warnings,
                 late,
-                List.of(),
                 List.of(),
                 days,
                 Map.of());
@@ -195,22 +191,19 @@ public record UpdatePlan(
     public UpdatePlan with(List<Diagnostic> more) {
         List<Diagnostic> all =
                 Stream.concat(diagnostics.stream(), more.stream()).distinct().toList();
-        return with(all, Diagnostic.messages(all), problems, List.of());
+        return with(all, Diagnostic.messages(all), problems);
     }
 
-    /// A service's plan, with all diagnostics in one list. A code of a later version is null, and is left out.
+    /// A service's plan. A code of a later version is null, and is left out.
     public UpdatePlan received() {
-        return with(
-                Stream.concat(furtherDiagnostics.stream(), diagnostics.stream())
-                        .filter(one -> one.code() != null)
-                        .toList(),
-                warnings,
-                problems,
-                List.of());
+        return with(diagnostics.stream().filter(one -> one.code() != null).toList(), warnings, problems);
     }
 
-    public UpdatePlan with(
-            List<Diagnostic> known, List<String> english, List<FleetProblem> present, List<Diagnostic> further) {
+    public UpdatePlan withProblems(List<FleetProblem> present) {
+        return with(diagnostics, warnings, present);
+    }
+
+    public UpdatePlan with(List<Diagnostic> known, List<String> english, List<FleetProblem> present) {
         return new UpdatePlan(
                 fleet,
                 month,
@@ -224,7 +217,6 @@ public record UpdatePlan(
                 english,
                 late,
                 present,
-                further,
                 days,
                 patchGroups);
     }
@@ -243,7 +235,6 @@ public record UpdatePlan(
                 warnings,
                 late,
                 problems,
-                furtherDiagnostics,
                 days,
                 found.groupByMachine());
     }

@@ -15,7 +15,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullUnmarked;
 
 /// A [MaintenanceWindow] as files and JSON state it. The zone may be left to the fleet, and the rules to a name.
-/// Beside `schedule`, the first four fields describe its first rule as far as they can, for older clients.
+/// Beside `schedule`, the first four fields describe its first rule as far as they can.
 ///
 /// @param day monday … sunday; null where it follows the second Tuesday
 /// @param daysAfterPatchTuesday local days after the month's second Tuesday; null where it is weekly
@@ -106,11 +106,6 @@ public record Window(
     /// As the body of a request that may replace any schedule.
     public Window asText() {
         return new Window(null, null, null, null, null, name == null ? text() : null, name);
-    }
-
-    /// What a client that knows neither `schedule` nor `name` sees of it.
-    public Window firstRule() {
-        return new Window(day, daysAfterPatchTuesday, start, hours, zone);
     }
 
     /// Looks up its name, or inherits the fleet's zone.

@@ -142,10 +142,6 @@ public enum ProblemText implements MessageCode {
     CAUSE_BLOCKED(
             "An update is due, but will not be installed while this lasts.",
             "Ein Update ist fällig, wird aber nicht installiert, solange dies andauert."),
-    /// Only in the stored lists and messages of earlier releases.
-    CAUSE_WINDOW_MISSED(
-            "The window closed without a result from the agent.",
-            "Das Wartungsfenster endete ohne ein Ergebnis des Agents."),
     CAUSE_NIGHT_MISSED(
             "The window closed before the update was installed.",
             "Das Wartungsfenster endete, bevor das Update installiert war."),
@@ -238,9 +234,6 @@ public enum ProblemText implements MessageCode {
     CAUSE_HOTPATCH_NOT_OFFERED(
             "The hotpatch {0} is due, but the update source offers only the cumulative update {1}.",
             "Der Hotpatch {0} ist fällig, die Updatequelle bietet aber nur das kumulative Update {1} an."),
-    CAUSE_ROLES_UNCONFIRMED(
-            "Agents report roles that the fleet does not declare: {0}. The fleet is older than this feature, so these roles get no pilots yet.",
-            "Agents melden Rollen, die die Flotte nicht angibt: {0}. Die Flotte ist älter als diese Funktion, daher erhalten diese Rollen noch keine Piloten."),
     CAUSE_UNATTENDED(
             "The policy or the agent does not cover this update.",
             "Die Richtlinie oder der Agent deckt dieses Update nicht ab."),
@@ -318,9 +311,6 @@ public enum ProblemText implements MessageCode {
     DO_UNDO_AGAIN(
             "Stop whatever installs it, and then remove it again.",
             "Stoppen Sie das Programm, das es installiert, und entfernen Sie es dann erneut."),
-    DO_CONFIRM_ROLES(
-            "Set the policy's 'pilotRoles' to 'all' to give them pilots, or to 'declared' to keep the rings as they are.",
-            "Setzen Sie „pilotRoles“ in der Richtlinie auf „all“, damit sie Piloten erhalten, oder auf „declared“, um die Ringe zu belassen."),
     DO_REACH_SOURCE(
             "Check the machine's connection to Windows Update or WSUS.",
             "Prüfen Sie die Verbindung des Computers zu Windows Update oder WSUS."),

@@ -35,10 +35,6 @@ public enum StressText implements MessageCode {
     STRESS_MOVE_WITNESS(
             "move the witness to an independent place, such as the cloud",
             "den Zeugen an einen unabhängigen Ort wie die Cloud verlegen"),
-    /// Only node-simulator 0.6.0 sends it.
-    STRESS_OTHER_HOST(
-            "move {0} to {1|another host|other hosts} ({2}) in another place",
-            "{0} auf {1|einen anderen Host|andere Hosts} ({2}) an einem anderen Ort verschieben"),
     STRESS_ADD_NODES("add {0} {0|node|nodes}", "{0} Knoten hinzufügen"),
     STRESS_ADD_MEMBERS("add {0} {0|member|members}", "{0} {0|Mitglied|Mitglieder} hinzufügen"),
     STRESS_ADD_REPLICAS(

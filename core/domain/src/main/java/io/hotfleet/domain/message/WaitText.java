@@ -115,10 +115,6 @@ public enum WaitText implements MessageCode {
     POOL_NEEDS_WITNESS(
             "Microsoft requires a witness for this Storage Spaces Direct pool before {0} restarts; add a witness",
             "Microsoft verlangt für diesen Pool von „Direkte Speicherplätze“ einen Zeugen, bevor {0} neu startet; fügen Sie einen Zeugen hinzu"),
-    /// Only earlier versions have stored it.
-    POOL_QUORUM(
-            "the Storage Spaces Direct pool would lose quorum without {0}; add a witness",
-            "der Pool von „Direkte Speicherplätze“ würde ohne {0} das Quorum verlieren; fügen Sie einen Zeugen hinzu"),
     CLUSTER_QUORUM(
             "the cluster would lose quorum without {0}; {1}", "der Cluster würde ohne {0} das Quorum verlieren; {1}"),
     ADD_VOTE("give another node a vote", "geben Sie einem weiteren Knoten eine Stimme"),

@@ -91,25 +91,4 @@ public record UpdateReport(
     }
 
     public record OtherReport(String kb, String outcome) {}
-
-    /// For patch-service 0.2 and earlier, which reject the field.
-    public UpdateReport withoutCause() {
-        return new UpdateReport(
-                machine,
-                seq,
-                at,
-                command,
-                kb,
-                outcome,
-                state,
-                installSeconds,
-                downSeconds,
-                vbs,
-                hooks,
-                patchKiB,
-                retainedKiB,
-                null,
-                others,
-                code);
-    }
 }

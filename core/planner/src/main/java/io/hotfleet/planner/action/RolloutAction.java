@@ -21,7 +21,7 @@ public sealed interface RolloutAction
     /// @throws ActionRefused if it does not apply
     Rollout applyTo(Steering steering);
 
-    /// By their names in a query and in a preview. One that an older service lacks is omitted unless it is set.
+    /// By their names in a query and in a preview. One that is not set may be omitted.
     default Map<String, List<Object>> parameters() {
         return Map.of();
     }

@@ -21,11 +21,6 @@ public record GroupLog(List<String> machines, int needed, Totals earlier, Outage
             OutageLog.of(new ClusterLayout(
                     "", List.of(), List.of(), ClusterLayout.Witness.NONE, null, Quorum.Mode.DEFAULT, 0)));
 
-    /// The logs of 0.7.0 and earlier have no minimum.
-    public GroupLog {
-        needed = Math.max(1, needed);
-    }
-
     /// @param until the minute before which the totals count
     /// @param lasting whether the group was still down then
     public record Totals(int outages, long minutes, long until, boolean lasting) {}

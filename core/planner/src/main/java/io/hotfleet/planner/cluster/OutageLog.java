@@ -37,22 +37,6 @@ public record OutageLog(OutageCount earlier, List<Outage> recent) {
         return new OutageLog(OutageCount.of(layout.nodes(), disk, layout.resyncMinutes(), layout.quorum()), List.of());
     }
 
-    /// Continues the totals of a version that kept no log.
-    ///
-    /// @param nodes in order of name
-    public static OutageLog continuing(List<String> nodes, boolean diskWitness, Quorum votes, OutageFigures totals) {
-        Quorum dealt = votes.configured(votes.witness(), votes.voteless(), votes.mode(), votes.since());
-        OutageCount count =
-                OutageCount.of(nodes, diskWitness, 0, dealt).judged(Math.min(totals.stoppedSince(), votes.since()), 0);
-        List<Outage> lasting = new ArrayList<>();
-        count.names(~votes.up())
-                .forEach(node -> lasting.add(Outage.ofMachine(node, votes.since(), Minutes.NEVER, false)));
-        if (!votes.witnessUp()) {
-            lasting.add(new Outage(Part.WITNESS_HOST, "", Kind.FAILURE, votes.since(), Minutes.NEVER));
-        }
-        return new OutageLog(count.with(totals.with(count.figures().losses())), lasting);
-    }
-
     public OutageFigures figures() {
         return earlier.through(Minutes.NEVER, bridged()).figures();
     }

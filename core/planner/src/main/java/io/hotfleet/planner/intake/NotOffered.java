@@ -23,9 +23,6 @@ public final class NotOffered {
     /// Each attempt costs a search for updates, and the source's approvals change slowly.
     public static final long RETRY_MINUTES = 60;
 
-    /// The `state` of the FAILED report that agents up to version 0.2 send instead.
-    private static final String EARLIER_STATE = "the machine's update source does not offer it";
-
     /// How agents that lack the field `offered` begin the result of a complete search.
     public static final String COMPLETE_SEARCH = ReportMeaning.NOT_OFFERED + "; it offers ";
 
@@ -33,15 +30,6 @@ public final class NotOffered {
 
     public static boolean isReported(NodeReport report) {
         return report.outcome() == Outcome.DEFERRED && report.is(ReportCode.NOT_OFFERED);
-    }
-
-    /// An earlier agent's report as the current agent would send it; any other report unchanged.
-    static NodeReport normalized(NodeReport report) {
-        if (report.outcome() != Outcome.FAILED || report.command() == 0 || !EARLIER_STATE.equals(report.state())) {
-            return report;
-        }
-        String state = ReportMeaning.NOT_OFFERED;
-        return report.restated(report.command(), Outcome.DEFERRED, state, ReportMeaning.ofText(state));
     }
 
     /// Notes what the machine's source offers in place of the commanded update.

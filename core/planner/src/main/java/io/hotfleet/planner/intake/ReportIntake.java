@@ -41,12 +41,10 @@ public record ReportIntake(Supplier<FleetPlan> plan, long lostUntil, long receiv
     /// @param showedState whether a restored machine has now reported its present state
     public record Taken(AppliedReport applied, boolean showedState) {}
 
-    /// @param sent has a sequence number above that of the sender's node
+    /// @param told has a sequence number above that of the sender's node
     /// @param open the open or withdrawn command that it names; null if there is none
     /// @throws ReportRefused if the report contradicts the commands or the catalogue
-    public Taken take(Sender sender, NodeReport sent, @Nullable Command open) {
-        NodeReport told = NotOffered.normalized(sent);
-
+    public Taken take(Sender sender, NodeReport told, @Nullable Command open) {
         NodeReport report = open == null ? told : told.endingFrom(earliestEnd(told, open));
         Node before = sender.node();
         Node node = before.withAgent(sender.uninstalls());

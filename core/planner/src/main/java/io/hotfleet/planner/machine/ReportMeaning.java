@@ -108,9 +108,9 @@ public record ReportMeaning(
         return REPORTING.equals(state) || PAUSED.equals(state);
     }
 
-    /// For a row of the history, which has no code if an earlier version wrote it.
-    public static ReportMeaning stored(@Nullable String code, @Nullable String state) {
-        return code == null ? ofText(state) : new ReportMeaning(ReportCode.valueOf(code), null);
+    /// @param code the stored name; null for none
+    public static ReportMeaning ofCode(@Nullable String code) {
+        return code == null ? NONE : new ReportMeaning(ReportCode.valueOf(code), null);
     }
 
     /// Reads the text of a report without a code. These texts are part of the protocol, and never change.

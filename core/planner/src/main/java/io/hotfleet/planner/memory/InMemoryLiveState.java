@@ -62,7 +62,7 @@ final class InMemoryLiveState implements LiveState {
         liveness = new MemoryLiveness(live, registry, units, slots);
         restraints = new MemoryRestraints(units, slots, commands, liveness, new MemoryRestore(this));
         rollouts = new MemoryRollouts(restraints.approved());
-        position = new UnitStore.Position(start, 0, 0);
+        position = new UnitStore.Position(start, 0);
     }
 
     MemoryUnits units() {

@@ -48,7 +48,6 @@ final class MemoryMembers implements MemberStore {
         roster.clusters.forEach((name, cluster) -> copy.clusters.put(name, current(cluster)));
         copy.machines.putAll(roster.machines);
         copy.groups.putAll(roster.groups);
-        copy.predatesReportedRoles = roster.predatesReportedRoles;
         return copy;
     }
 

@@ -67,7 +67,7 @@ final class MemoryRestore implements RestoreStore {
     public void skipIds(long id) {
         UnitStore.Position position = state.position();
         lostUntil = Math.max(position.cursor(), id);
-        state.savePosition(new UnitStore.Position(position.clock(), lostUntil, position.swept()));
+        state.savePosition(new UnitStore.Position(position.clock(), lostUntil));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.hotfleet.planner.memory;
 
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.rollout.Remark;
-import io.hotfleet.planner.rollout.RingProgress;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.rollout.RolloutProgress;
@@ -82,17 +81,5 @@ final class MemoryRollouts implements RolloutStore {
     @Override
     public Optional<RolloutProgress> kept(RolloutId id) {
         return Optional.ofNullable(counts.get(id));
-    }
-
-    @Override
-    public void copyApproval(RolloutId from, RolloutId to) {
-        if (approved.contains(from.value())) {
-            approved.add(to.value());
-        }
-    }
-
-    @Override
-    public Map<RingProgress.Key, RingProgress.Tally> earlierRings() {
-        return Map.of();
     }
 }

@@ -146,7 +146,6 @@ final class MemoryUnits {
                     state.at(),
                     Math.min(state.due(), minute),
                     Math.max(state.restedFrom(), restedFrom),
-                    state.settled(),
                     state.deferrals(),
                     state.open()));
         }

@@ -237,6 +237,6 @@ final class QuietMinutes {
                         Math.min(after.state().due(), counted.planner().nextChange(unit, minute))));
             }
         }
-        state.savePosition(new UnitStore.Position(minute + 1, position.cursor() + commands.size(), position.swept()));
+        state.savePosition(new UnitStore.Position(minute + 1, position.cursor() + commands.size()));
     }
 }

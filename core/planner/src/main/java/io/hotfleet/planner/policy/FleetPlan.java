@@ -39,7 +39,6 @@ public final class FleetPlan {
     private final MaintenanceWindow hotpatchWindow;
     private final Map<String, List<Offer>> offers = new HashMap<>();
     private final Map<String, Map<String, Dated>> rows = new HashMap<>();
-    private final Map<String, long[]> appearances = new HashMap<>();
     private final Map<String, long[]> wakings = new HashMap<>();
     private final Map<String, long[]> newestChoices = new HashMap<>();
     private final Map<String, Offer> byRollout = new HashMap<>();
@@ -78,7 +77,6 @@ public final class FleetPlan {
             offers(product).forEach(offer -> offer.rows()
                     .forEach(row -> own.put(row.release().kb(), offer)));
             rows.put(product, rowsOf(product));
-            appearances.put(product, appearancesOf(product));
             wakings.put(product, wakingsOf(product));
             newestChoices.put(product, newestChoicesOf(product));
         }
@@ -228,15 +226,6 @@ public final class FleetPlan {
         return firstAfter(wakings.getOrDefault(product, NEVER_ANY), after);
     }
 
-    /// The first moment after `until` that the whole fleet shares, or NEVER after the last one.
-    public long nextBarrier(long until, List<String> products) {
-        long next = Math.min(firstAfter(monthEnds, until), end() > until ? end() : Minutes.NEVER);
-        for (String product : products) {
-            next = Math.min(next, firstAfter(appearances.getOrDefault(product, NEVER_ANY), until));
-        }
-        return next;
-    }
-
     private static long firstAfter(long[] ascending, long after) {
         for (long minute : ascending) {
             if (minute > after) {
@@ -332,15 +321,6 @@ public final class FleetPlan {
         return offers(product).stream()
                 .flatMap(offer -> offer.rows().stream())
                 .mapToLong(Dated::appears)
-                .distinct()
-                .sorted()
-                .toArray();
-    }
-
-    private long[] appearancesOf(String product) {
-        return catalogue.releases(product).stream()
-                .filter(release -> release.releaseDate() != null && definition.covers(release.month()))
-                .mapToLong(FleetPlan::minute)
                 .distinct()
                 .sorted()
                 .toArray();

@@ -1,9 +1,7 @@
 package io.hotfleet.planner.problem;
 
-import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.planner.restart.Restraints;
@@ -18,19 +16,7 @@ import org.jspecify.annotations.NullMarked;
 record FleetProblems(LiveView in, Restraints restraints) {
 
     List<Problem> all() {
-        return Stream.of(restored(), emptyRings(), unconfirmedRoles())
-                .flatMap(some -> some)
-                .toList();
-    }
-
-    private Stream<Problem> unconfirmedRoles() {
-        return Stream.of(in.topology().unconfirmedRoles(in.policy()))
-                .filter(roles -> !roles.isEmpty())
-                .map(roles -> Problem.of(
-                        ProblemKind.POLICY,
-                        PolicySetting.PILOT_ROLES.key(),
-                        ProblemText.CAUSE_ROLES_UNCONFIRMED.of(ChangeWords.names(roles)),
-                        ProblemText.DO_CONFIRM_ROLES.of()));
+        return Stream.of(restored(), emptyRings()).flatMap(some -> some).toList();
     }
 
     private Stream<Problem> restored() {

@@ -40,11 +40,8 @@ public record AppliedValues(Map<String, Integer> checksums) {
     public static final String ID_SYNTAX =
             "(policy|machine|ring|window|witness|machines|cluster|limits|runsOn):\\P{C}{1,255}";
 
-    /// Earlier releases stored one checksum for the rings with all their assigned machines.
+    /// The rings without their assigned machines, each of which has a key of its own.
     private static final String RINGS = POLICY + " " + PolicySetting.RINGS.key();
-
-    /// Earlier releases did not store the guests' hosts, and lack this key.
-    private static final String HAS_HOSTS = HOST + " ";
 
     public static String id(String field, String owner) {
         return field + ":" + owner;
@@ -73,7 +70,6 @@ public record AppliedValues(Map<String, Integer> checksums) {
                 put.accept(RING + " " + name, policy.ringName(ring));
             }
         }
-        put.accept(HAS_HOSTS, "");
         for (Placement placement : policy.allPlacements()) {
             if (placement.kind() == Placement.Kind.RUNS_ON) {
                 placement
@@ -103,7 +99,7 @@ public record AppliedValues(Map<String, Integer> checksums) {
         return new AppliedValues(all);
     }
 
-    /// Checksums are stored, so a ring without `pilot` has the text that it had before that field existed.
+    /// Checksums are stored, so this text must not change.
     private static String text(Object value) {
         if (value instanceof TableChoices tables) {
             // No file reverts a declined group, so that edit can be no conflict.
@@ -114,41 +110,10 @@ public record AppliedValues(Map<String, Integer> checksums) {
                 : value.toString().replace(", pilot=null]", "]");
     }
 
-    /// The hosts count as applied if the release that stored these values did not know them.
-    AppliedValues withHostsOf(Policy live) {
-        if (checksums.containsKey(HAS_HOSTS)) {
-            return this;
-        }
-        Map<String, Integer> all = new HashMap<>(of(live, new Roster()).checksums);
-        all.keySet().removeIf(key -> !key.startsWith(HAS_HOSTS));
-        all.putAll(checksums);
-        return new AppliedValues(all);
-    }
-
-    /// Adds the settings that the release which stored these values lacked, at their defaults.
-    AppliedValues withNewerSettings(Policy live) {
+    /// A setting that no declaration has written counts as applied at its default.
+    AppliedValues withDefaults() {
         Map<String, Integer> all = new HashMap<>(of(Policy.DEFAULT, new Roster()).checksums);
         all.putAll(checksums);
-        if (Objects.equals(checksums.get(RINGS), text(live.rings()).hashCode())) {
-            of(live, new Roster()).checksums.forEach((key, sum) -> {
-                if (key.equals(RINGS) || key.startsWith(RING + " ")) {
-                    all.put(key, sum);
-                }
-            });
-        }
-        return new AppliedValues(all);
-    }
-
-    /// Earlier releases stored clusters without their nodes, which could not change then.
-    AppliedValues withNodesOf(Roster live) {
-        Map<String, Integer> all = new HashMap<>(checksums);
-        if (all.keySet().stream().noneMatch(key -> key.startsWith(CLUSTER + " "))) {
-            live.clusters.values().stream()
-                    .filter(cluster -> checksums.containsKey(WITNESS + " " + cluster.name()))
-                    .forEach(cluster -> cluster.nodes()
-                            .forEach(node ->
-                                    all.put(CLUSTER + " " + node, cluster.name().hashCode())));
-        }
         return new AppliedValues(all);
     }
 

@@ -29,7 +29,7 @@ public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetH
     /// Of each field. The risks cover all.
     private static final int CONFLICTS_MAX = 100;
 
-    /// @param stored empty for a fleet of an earlier version, of which only the declared policy is known
+    /// @param stored empty if no declaration has stored any; its members then count as applied
     public static DeclarationReview of(FleetTransaction in, ResultingFleet fleet, Optional<AppliedValues> stored) {
         Roster roster = in.members().roster();
         Policy live = fleet.before().plan().definition().policy();
@@ -37,8 +37,7 @@ public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetH
                 fleet,
                 roster,
                 List.copyOf(in.holds().all()),
-                stored.map(values ->
-                                values.withHostsOf(live).withNewerSettings(live).withNodesOf(roster))
+                stored.map(AppliedValues::withDefaults)
                         .orElseGet(() -> AppliedValues.of(
                                 in.members()
                                         .declared()

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 public record PresentServices(Topology topology, ServiceMap map, Set<Integer> down, Set<Integer> failedWitnesses) {
     /// This reads the whole fleet.
     ///
-    /// @param neverSeen the names of the machines without an agent, which are down only if their host is, or says
-    // so
+    /// @param neverSeen the names of the machines without an agent, which are down only if their host is, or
+    ///     says so
     public static PresentServices of(FleetTransaction in, Set<String> neverSeen) {
         LiveContext context = in.context();
         Topology topology = context.topology();

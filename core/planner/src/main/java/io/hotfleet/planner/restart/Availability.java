@@ -150,11 +150,6 @@ public record Availability(RestartRules rules) {
             return new Fact(Absence.RESTARTING, WaitText.WOULD_RESTART_TOO.of());
         }
         Command open = unit.state().open();
-        if (rules.related().isStepped()) {
-            // A step learns the end of a command ahead of time, and keeps it only as the time of the whole unit.
-            long end = open == null ? unit.state().at() : minute + 1;
-            return end > minute ? new Fact(Absence.RESTARTING, WaitText.IS_BEING_UPDATED.of(), end, end) : null;
-        }
         if (open != null && open.restart() && open.machine() == node.machine()) {
             long expected = open.expectedEnd(rules.fleet().assumptions());
             // A machine that stays down is absent, so a cluster goes on with the nodes that do not depend on it.

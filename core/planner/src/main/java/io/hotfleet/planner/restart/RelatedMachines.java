@@ -28,34 +28,19 @@ public final class RelatedMachines {
 
     private final Dependencies dependencies;
     private final UnitSource units;
-    private final boolean stepped;
 
     /// The members of a large group all wait for the same machine, so [RestartCheck] asks about that one first.
     int lastBusy;
 
     public RelatedMachines(Dependencies dependencies, UnitSource units) {
-        this(dependencies, units, false);
-    }
-
-    private RelatedMachines(Dependencies dependencies, UnitSource units, boolean stepped) {
         this.dependencies = dependencies;
         this.units = units;
-        this.stepped = stepped;
-    }
-
-    /// For units that each run ahead in their own time.
-    public static RelatedMachines stepped(Dependencies dependencies, UnitSource units) {
-        return new RelatedMachines(dependencies, units, true);
     }
 
     static RelatedMachines none() {
         return new RelatedMachines(Dependencies.NONE, unit -> {
             throw new IllegalStateException("No unit is related to unit " + unit);
         });
-    }
-
-    boolean isStepped() {
-        return stepped;
     }
 
     public boolean concerns(int machine) {
@@ -71,9 +56,8 @@ public final class RelatedMachines {
         return dependencies;
     }
 
-    /// Units that run in their own time cannot follow their hosts.
     HostedMachines hosts() {
-        return stepped ? HostedMachines.NONE : dependencies.hosts();
+        return dependencies.hosts();
     }
 
     public UnitSource units() {
@@ -84,8 +68,7 @@ public final class RelatedMachines {
     /// controllers, and the other sides of the services that run on hosts. One may appear twice.
     public List<Dependencies.Place> failingWith(Unit unit, Member member) {
         int machine = member.number();
-        boolean hasGuests =
-                !stepped && !dependencies.serviceMap().placements().guests().isEmpty();
+        boolean hasGuests = !dependencies.serviceMap().placements().guests().isEmpty();
         if (!concerns(machine) && !hasGuests) {
             return List.of();
         }

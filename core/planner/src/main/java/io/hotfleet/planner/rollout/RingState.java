@@ -2,11 +2,9 @@ package io.hotfleet.planner.rollout;
 
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.ring.FixScope;
 import io.hotfleet.planner.ring.PassedRing;
-import io.hotfleet.planner.ring.RingGate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// skipped by an operator. Its soak begins then.
 /// When the soak is over, the machines of all open rings are checked, and only then does the next ring open.
 ///
-/// @param opened the minute in which each open ring opened; empty in a rollout that an earlier version stored
+/// @param opened the minute in which each open ring opened
 /// @param soakFrom the minute in which the last open ring was complete; NEVER while it is not
 /// @param batches how many batches of the last open ring are open
 /// @param batchSoakFrom the minute in which those were complete; NEVER while they are not, or if none follows
@@ -51,23 +49,8 @@ public record RingState(
     }
 
     /// From the columns of a rollout.
-    public static RingState stored(Integer @Nullable [] opened, @Nullable Integer soakFrom) {
-        return new RingState(opened == null ? List.of() : List.of(opened), soakFrom == null ? Minutes.NEVER : soakFrom);
-    }
-
-    /// Takes over the progress that an earlier version stored by offer.
-    public static RingState adopted(Offer offer, RingGate stored, Policy policy, long minute) {
-        RingState state = first(offer.appears());
-        for (int ring = 1; ring < policy.rings().size(); ring++) {
-            long opens = stored.opens(offer, ring);
-            if (opens > minute) {
-                return opens == Minutes.NEVER
-                        ? state
-                        : state.soaking(opens - policy.rings().get(ring - 1).soakMinutes());
-            }
-            state = state.opening(opens);
-        }
-        return state;
+    public static RingState stored(Integer[] opened, @Nullable Integer soakFrom) {
+        return new RingState(List.of(opened), soakFrom == null ? Minutes.NEVER : soakFrom);
     }
 
     /// Null unless it is expedited for all machines.
@@ -89,7 +72,7 @@ public record RingState(
 
     /// How many rings are open.
     public int open() {
-        return Math.max(1, opened.size());
+        return opened.size();
     }
 
     /// NEVER unless the last open ring soaks, or has soaked, for a further one.
@@ -266,9 +249,5 @@ public record RingState(
                 .withPassed(passed.stream()
                         .filter(ring -> ring.ring() < rings.size() - 1)
                         .toList());
-    }
-
-    private RingState soaking(long from) {
-        return new RingState(opened, from);
     }
 }

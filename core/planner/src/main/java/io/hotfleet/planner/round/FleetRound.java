@@ -1,13 +1,11 @@
 package io.hotfleet.planner.round;
 
-import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutEvent;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.WorkingSet;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -98,9 +96,8 @@ public record FleetRound(LiveContext in, FleetMemory memory, int unitsMax) {
         LiveRound round = new LiveRound(in, in.minute() - late, memory, unitsMax);
         boolean upToDate = round.learn();
         RoundRollouts rollouts = new RoundRollouts(in, memory, stored.get());
-        Map<String, RingState> adopted = EarlierRollouts.adopt(in, rollouts);
         round.noteChanges();
-        new RolloutLifecycle(in, memory, rollouts, upToDate).advance(adopted);
+        new RolloutLifecycle(in, memory, rollouts, upToDate).advance();
         RoundResult decided =
                 switch (decides) {
                     case NOTHING -> RoundResult.NOTHING;

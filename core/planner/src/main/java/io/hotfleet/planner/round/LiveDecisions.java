@@ -600,8 +600,7 @@ final class LiveDecisions {
         units.save();
         in.state().saveObstacles(holds, minute);
         if (minute + 1 != start.clock() || !commands.isEmpty()) {
-            in.state()
-                    .savePosition(new UnitStore.Position(minute + 1, start.cursor() + commands.size(), start.swept()));
+            in.state().savePosition(new UnitStore.Position(minute + 1, start.cursor() + commands.size()));
         }
         in.state().publish(commands);
     }

@@ -68,8 +68,7 @@ final class RolloutLifecycle {
         this.minute = in.minute();
     }
 
-    /// @param adopted see [EarlierRollouts#adopt]
-    void advance(Map<String, RingState> adopted) {
+    void advance() {
         List<Rollout> open = new ArrayList<>();
         List<Rollout> ended = new ArrayList<>();
         Map<Rollout, Rollout> cumulatives = new LinkedHashMap<>();
@@ -89,7 +88,7 @@ final class RolloutLifecycle {
         List<Rollout> candidates = new ArrayList<>();
         for (String product : in.topology().products()) {
             for (Offer offer : rollouts.missing(product)) {
-                RingState first = adopted.getOrDefault(offer.rollout(), RingState.first(offer.appears()));
+                RingState first = RingState.first(offer.appears());
                 candidates.add(Rollout.begun(offer, new RolloutState.Running(), first, minute));
             }
         }
@@ -129,7 +128,7 @@ final class RolloutLifecycle {
         return Objects.requireNonNull(rollouts.get(rollout.key().id().value()));
     }
 
-    /// A number of accepted failures, as earlier versions and a reopening leave it, would also cover other machines.
+    /// A number of accepted failures, as a reopening leaves it, would also cover other machines.
     private Rollout withFailuresByMachine(Rollout rollout) {
         if (rollout.accepted().length == 0) {
             return rollout;

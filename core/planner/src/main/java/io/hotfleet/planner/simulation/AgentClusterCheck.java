@@ -18,11 +18,9 @@ public final class AgentClusterCheck {
     /// The nodes of a cluster. Scenarios store it as JSON.
     ///
     /// @param resyncMinutes how long after a machine's return the others still refuse to restart
-    /// @param cluster false for a group, which only the scenarios of 0.6.0 and earlier list
     public record Peers(
             List<String> machines,
             int resyncMinutes,
-            boolean cluster,
             @Nullable String witnessHost) {}
 
     /// Empty if the node may restart.

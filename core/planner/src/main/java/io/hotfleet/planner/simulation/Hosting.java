@@ -4,7 +4,6 @@ import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.planner.cluster.ClusterLayout;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,12 +21,6 @@ public record Hosting(
         List<List<String>> witnessed,
         List<ClusterLayout> clusters,
         List<String> refuges) {
-    /// The scenarios of 0.6.0 have no clusters of hosts, and their drained guests move nowhere.
-    public Hosting {
-        clusters = Objects.requireNonNullElse(clusters, List.of());
-        refuges = Objects.requireNonNullElse(refuges, List.of());
-    }
-
     /// The machines whose downtimes can stop the guests.
     public List<String> carriers() {
         if (clusters.isEmpty()) {

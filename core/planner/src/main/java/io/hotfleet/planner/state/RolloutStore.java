@@ -2,12 +2,10 @@ package io.hotfleet.planner.state;
 
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.rollout.Remark;
-import io.hotfleet.planner.rollout.RingProgress;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import java.time.Instant;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +23,4 @@ public interface RolloutStore extends StateReader.RolloutReader {
 
     /// @param undone the rollout whose undo makes the block; null for a block by itself
     void block(@Nullable RolloutId undone, String kb, Blocks.Block block, Instant real);
-
-    void copyApproval(RolloutId from, RolloutId to);
-
-    /// The progress of rings as data formats 1 and 2 stored it, by offer instead of by rollout.
-    Map<RingProgress.Key, RingProgress.Tally> earlierRings();
 }

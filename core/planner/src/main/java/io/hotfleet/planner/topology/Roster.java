@@ -23,9 +23,6 @@ public final class Roster {
     public final Map<String, RegisteredMachine> machines = new LinkedHashMap<>();
     public final Map<String, MachineGroup> groups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    /// Whether the fleet was created before reported roles got pilots.
-    public boolean predatesReportedRoles;
-
     /// A new machine.
     ///
     /// @param listed whether its cluster had listed it before
@@ -86,7 +83,6 @@ public final class Roster {
     }
 
     public void describeTo(TopologyBuilder builder) {
-        builder.predatesReportedRoles(predatesReportedRoles);
         for (RegisteredMachine machine : machines.values()) {
             builder.machine(machine.number(), machine.name(), machine.unit(), machine.product(), machine.roles());
             builder.reported(machine);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// What a request states about a cluster. The last four settings keep their stored values where they are null, so that
-/// an older client cannot erase them.
+/// a request that omits them does not erase them.
 ///
 /// @param witness none, disk, file-share or cloud
 /// @param witnessHost empty to remove it

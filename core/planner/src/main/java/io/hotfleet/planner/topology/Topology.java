@@ -24,11 +24,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -46,7 +44,6 @@ public final class Topology {
     private final int revision;
     private final int reports;
 
-    /// Null after [#withoutSource].
     private final TopologyBuilder.Source source;
 
     private final Machines machines;
@@ -79,7 +76,6 @@ public final class Topology {
             int[] unitOf,
             int[] kindOf,
             List<Kind> kinds,
-            boolean predatesReportedRoles,
             SortedMap<Integer, MachineClaim> claims,
             HostedMachines hosts,
             ControllerDomains controllers) {
@@ -108,8 +104,7 @@ public final class Topology {
         /// A ring that names a role shows where the user wants those machines, so no pilot is taken for it.
         RingUnit.Server server(int number, Policy policy, RingUnit.Takes takes) {
             Kind kind = kind(number);
-            boolean confirmed =
-                    policy.pilotRoles() == null ? !predatesReportedRoles : policy.pilotRoles() == Policy.PilotRoles.ALL;
+            boolean confirmed = policy.pilotRoles() != Policy.PilotRoles.DECLARED;
             Collection<String> pilotRoles =
                     confirmed && kind.roles().size() > kind.declaredRoles().size()
                             ? kind.roles().stream()
@@ -238,11 +233,6 @@ public final class Topology {
     /// only unless [TopologyChange#needsRevision].
     public Topology withReports(int count, Collection<RegisteredMachine> changed) {
         return source.withReports(this, count, changed);
-    }
-
-    /// The same without the memory that [#withReports] needs, for a fleet whose machines report nothing of that kind.
-    public Topology withoutSource() {
-        return new Topology(revision, reports, null, machines, units, dependencies, ringWindows, extraWindows);
     }
 
     Machines machineTable() {
@@ -411,17 +401,6 @@ public final class Topology {
     /// A machine as the assignment of rings sees it under a policy.
     public RingUnit.Server server(int machine, Policy policy, RingUnit.Takes takes) {
         return machines.server(machine, policy, takes);
-    }
-
-    /// The reported roles that get no pilots until the policy says whether they should.
-    public SortedSet<String> unconfirmedRoles(Policy policy) {
-        boolean undecided =
-                machines.predatesReportedRoles() && policy.pilotRoles() == null && policy.perRoleRing() >= 0;
-        return machines.kinds().stream()
-                .filter(kind -> undecided)
-                .flatMap(kind -> kind.roles().stream()
-                        .filter(role -> !kind.declaredRoles().contains(role)))
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// The next revision; empty if no unit has moved.

@@ -56,7 +56,6 @@ public final class TopologyBuilder {
     private final VmMatcher vms;
     private List<Order> orders = List.of();
     private int reports;
-    private boolean predatesReportedRoles;
 
     private record Order(List<Dependencies.Place> first, List<Dependencies.Place> then) {}
 
@@ -86,7 +85,6 @@ public final class TopologyBuilder {
         groups.addAll(built.groups);
         domains.putAll(built.domains);
         orders = built.orders;
-        predatesReportedRoles = built.predatesReportedRoles;
     }
 
     /// @param product of the machine; its clustered roles come with its cluster
@@ -149,10 +147,6 @@ public final class TopologyBuilder {
     /// See [Topology#reports].
     public void reports(int count) {
         reports = count;
-    }
-
-    public void predatesReportedRoles(boolean predates) {
-        predatesReportedRoles = predates;
     }
 
     /// Whether a machine of this name was added.
@@ -292,7 +286,6 @@ public final class TopologyBuilder {
                 unitOf,
                 kindOf,
                 List.copyOf(kinds),
-                predatesReportedRoles,
                 claims.open(machine -> kinds.get(kindOf[machine]).product()),
                 hosts,
                 controllers.domains());

@@ -63,10 +63,6 @@ public record UnitSnapshot(Unit unit, UnitState state, List<Node> nodes, Cluster
         return new UnitSnapshot(unit, state, copy, cluster);
     }
 
-    public UnitSnapshot settled(int offers) {
-        return with(state.settled(offers));
-    }
-
     /// Whose answer it waits for, as a person says it.
     public Message awaited() {
         return awaited(

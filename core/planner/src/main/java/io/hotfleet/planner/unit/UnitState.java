@@ -8,14 +8,13 @@ import io.hotfleet.planner.machine.Command;
 /// @param at minute up to which it has lived
 /// @param due minute of its next decision, NEVER if only a report or a release brings one
 /// @param restedFrom end of its last command: the soak between nodes counts from here
-/// @param settled number of its product's offers that it has settled; counted only where there are rings
 /// @param deferrals how often in a row it has given its command back
 /// @param open the command that it has not answered; a unit never has two
-public record UnitState(int unit, long at, long due, long restedFrom, int settled, int deferrals, Command open) {
+public record UnitState(int unit, long at, long due, long restedFrom, int deferrals, Command open) {
     private static final int DOUBLED_MAX = 4;
 
     public static UnitState fresh(int unit, long due) {
-        return new UnitState(unit, 0, due, 0, 0, 0, null);
+        return new UnitState(unit, 0, due, 0, 0, null);
     }
 
     /// The minute for which the next decision is taken.
@@ -24,21 +23,17 @@ public record UnitState(int unit, long at, long due, long restedFrom, int settle
     }
 
     UnitState commanded(Command command) {
-        return new UnitState(unit, command.at(), Minutes.NEVER, restedFrom, settled, deferrals, command);
+        return new UnitState(unit, command.at(), Minutes.NEVER, restedFrom, deferrals, command);
     }
 
     UnitState idle(long until) {
-        return new UnitState(unit, at, until, restedFrom, settled, deferrals, open);
-    }
-
-    UnitState settled(int offers) {
-        return new UnitState(unit, at, due, restedFrom, offers, deferrals, open);
+        return new UnitState(unit, at, until, restedFrom, deferrals, open);
     }
 
     /// It has lived on to a minute without answering a command.
     public UnitState moved(long minute) {
         long now = Math.max(at, minute);
-        return new UnitState(unit, now, open == null ? now : due, restedFrom, settled, deferrals, open);
+        return new UnitState(unit, now, open == null ? now : due, restedFrom, deferrals, open);
     }
 
     /// A machine of the unit has left for good: what it was told is called off, and what waited for it need not.
@@ -52,19 +47,19 @@ public record UnitState(int unit, long at, long due, long restedFrom, int settle
     public UnitState deferred(long minute, long pause) {
         long now = Math.max(at, minute);
         long again = now + (pause << Math.min(deferrals, DOUBLED_MAX));
-        return new UnitState(unit, now, again, restedFrom, settled, deferrals + 1, null);
+        return new UnitState(unit, now, again, restedFrom, deferrals + 1, null);
     }
 
     public UnitState withdrawn(long minute) {
-        return new UnitState(unit, at, minute, restedFrom, settled, deferrals, null);
+        return new UnitState(unit, at, minute, restedFrom, deferrals, null);
     }
 
     public UnitState soakingFrom(long minute) {
-        return new UnitState(unit, at, due, Math.max(restedFrom, minute), settled, deferrals, open);
+        return new UnitState(unit, at, due, Math.max(restedFrom, minute), deferrals, open);
     }
 
     public UnitState answered(long minute) {
         long now = Math.max(at, minute);
-        return new UnitState(unit, now, now, now, settled, 0, null);
+        return new UnitState(unit, now, now, now, 0, null);
     }
 }

@@ -8,11 +8,9 @@ import org.jspecify.annotations.NullMarked;
 public interface UnitStore {
     /// How far the fleet has been scheduled.
     ///
-    /// @param clock the `until` of the last step
+    /// @param clock the minute before which everything is decided
     /// @param cursor the id of the last command
-    /// @param swept no unit up to this number is due before `clock`; whatever wakes a unit between steps
-    ///     resets it to 0
-    record Position(long clock, long cursor, int swept) {}
+    record Position(long clock, long cursor) {}
 
     /// @param more whether further units are due that did not fit
     record Due(List<UnitSnapshot> units, boolean more) {}

@@ -50,7 +50,7 @@ class GroupLogTest {
     }
 
     @Test
-    void aLogThatWasStoredWithoutAMinimumNeedsOneMachine() throws JsonProcessingException {
+    void aLogKeepsItsMinimumAsJson() throws JsonProcessingException {
         JsonMapper json = JsonMapper.builder()
                 .findAndAddModules()
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -59,21 +59,17 @@ class GroupLogTest {
 
         assertThat(json.treeToValue(stored, GroupLog.class).totals(END).minutes())
                 .isEqualTo(10);
-        stored.remove("needed");
-        assertThat(json.treeToValue(stored, GroupLog.class)).isEqualTo(twoDown(GroupLog.NONE));
     }
 
     /// A scenario on the services stores its groups like this.
     @Test
-    void aGroupKeepsItsLimitsAsJsonAndOpensWithoutThem() throws JsonProcessingException {
+    void aGroupKeepsItsLimitsAsJson() throws JsonProcessingException {
         JsonMapper json = new JsonMapper();
         MachineGroup pool = new MachineGroup("g", MachineGroup.Kind.GENERAL, MACHINES, GroupLimits.POOL);
         ObjectNode stored = json.valueToTree(pool);
 
         assertThat(json.treeToValue(stored, MachineGroup.class).limits().withoutDefaults())
                 .isEqualTo(GroupLimits.POOL);
-        stored.retain("name", "kind", "machines");
-        assertThat(json.treeToValue(stored, MachineGroup.class).limits()).isEqualTo(GroupLimits.NONE);
     }
 
     private static GroupLog twoDown(GroupLog empty) {

@@ -96,17 +96,4 @@ class OutageLogTest {
                         .mostDown())
                 .containsExactly(2, 1, 1);
     }
-
-    @Test
-    void theTotalsOfAnEarlierVersionContinue() {
-        Quorum stopped = Quorum.of(2, false).lose(0, 500);
-        OutageLog log = OutageLog.continuing(NODES, false, stopped, new OutageFigures(3, 0, 2, 70, 500, List.of()));
-
-        OutageFigures later = log.ended(Part.MACHINE, "a", 530)
-                .plus(Outage.ofMachine("b", 600, 605, false))
-                .figures();
-
-        assertThat(log.figures().with(List.of())).isEqualTo(new OutageFigures(3, 0, 2, 70, 500, List.of()));
-        assertThat(later.with(List.of())).isEqualTo(new OutageFigures(4, 0, 2, 105, Minutes.NEVER, List.of()));
-    }
 }

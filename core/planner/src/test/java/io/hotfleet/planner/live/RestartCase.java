@@ -37,6 +37,9 @@ record RestartCase(Layout layout, Map<String, State> states, String asking, Stri
             PAIR_ON_ONE_HOST           | partner DOWN                     | host  | permitted
             PAIR_ON_ONE_HOST           | partner DOWN                     | guest | partner is down
             PAIR_ON_ONE_HOST           | partner RESTARTING               | host  | is being updated
+            SERVICE_ON_ONE_HOST        |                                  | host  | would stop web
+            ALLOWED_OUTAGE             |                                  | host  | permitted
+            SERVICE_ON_THE_ONLY_HOST   |                                  | host  | permitted
             TWO_OF_THREE               | third DOWN, partner DOWN         | third | permitted
             TWO_OF_THREE               | partner HOLDS_SLOT, third DOWN   | third | partner holds a restart slot
             CONTROLLERS                | partner OUTSIDE_CLUSTER          | guest | permitted

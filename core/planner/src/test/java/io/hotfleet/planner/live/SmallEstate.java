@@ -78,8 +78,14 @@ final class SmallEstate extends HostStory {
         GROUP_WITHOUT_SPARE_MEMBER,
         /// A group of the guest and the partner.
         PAIR,
-        /// The same, but both run on the guest's host.
+        /// The same, but both run on the guest's host, and the third machine on the other one.
         PAIR_ON_ONE_HOST,
+        /// The same with `minAvailable: 1`.
+        SERVICE_ON_ONE_HOST,
+        /// The same with `allowOutages` for the group.
+        ALLOWED_OUTAGE,
+        /// [#SERVICE_ON_ONE_HOST] without a guest on any other host.
+        SERVICE_ON_THE_ONLY_HOST,
         /// [#CONTROLLERS] without `failureGate: auto`.
         CONTROLLERS_WITHOUT_GATE;
 
@@ -181,6 +187,7 @@ final class SmallEstate extends HostStory {
             case CONTROLLERS, TWO_DOMAINS -> create(AUTO);
             case PARTNER_COMES_FIRST -> create("'order': [{'first': ['partner'], 'then': ['guest']}]");
             case PARTNER_COMES_LATER -> create("'order': [{'first': ['guest'], 'then': ['partner']}]");
+            case ALLOWED_OUTAGE -> create("'allowOutages': ['web']");
             default -> create();
         }
         add(null, HOST, OTHER_HOST);
@@ -210,6 +217,8 @@ final class SmallEstate extends HostStory {
                 add(null, GUEST, PARTNER);
                 fleet.register(new MachineGroup("web", MachineGroup.Kind.GENERAL, List.of(GUEST, PARTNER)));
             }
+            case SERVICE_ON_ONE_HOST, ALLOWED_OUTAGE, SERVICE_ON_THE_ONLY_HOST ->
+                limit(new LimitsBody(null, 1, null), GUEST, PARTNER);
             case FARM -> limit(new LimitsBody(2, null, null), GUEST, PARTNER, THIRD);
             case TWO_OF_THREE -> limit(new LimitsBody(2, 2, null), GUEST, PARTNER, THIRD);
             case PROPOSED_PAIR -> limit(new LimitsBody("50%", null, true), GUEST, PARTNER);
@@ -234,17 +243,28 @@ final class SmallEstate extends HostStory {
             }
         }
         if (!layout.isReported()) {
-            List<Placement> placements = layout == Layout.PAIR_ON_ONE_HOST
-                    ? List.of(Placement.on(HOST, List.of(GUEST, PARTNER), List.of()))
-                    : List.of(
-                            Placement.on(HOST, List.of(GUEST), List.of()),
-                            Placement.on(OTHER_HOST, List.of(PARTNER), List.of()));
+            List<Placement> placements = placements();
             fleet.setPolicy(fleet.model().plan().definition().policy().with(PolicySetting.PLACEMENTS, placements));
         }
         list(HOST, GUEST, states.get(GUEST) != State.DOWN);
         list(OTHER_HOST, PARTNER, states.get(PARTNER) != State.STOPPED);
         silent.addAll(in(State.NEVER_SEEN));
         silent.addAll(in(State.STOPPED));
+    }
+
+    private List<Placement> placements() {
+        Placement both = Placement.on(HOST, List.of(GUEST, PARTNER), List.of());
+        return switch (layout) {
+            case SERVICE_ON_THE_ONLY_HOST -> List.of(both);
+            case PAIR_ON_ONE_HOST, SERVICE_ON_ONE_HOST, ALLOWED_OUTAGE -> {
+                add(null, THIRD);
+                yield List.of(both, Placement.on(OTHER_HOST, List.of(THIRD), List.of()));
+            }
+            default ->
+                List.of(
+                        Placement.on(HOST, List.of(GUEST), List.of()),
+                        Placement.on(OTHER_HOST, List.of(PARTNER), List.of()));
+        };
     }
 
     private void add(String cluster, String... machines) {

@@ -75,10 +75,10 @@ public abstract class LiveStateContract {
                             .map(unit -> new UnitStore.Change(
                                     unit, unit.due(now + 10 - unit.unit().number())))
                             .toList());
-            in.state().savePosition(new UnitStore.Position(now + 1, 17, 0));
+            in.state().savePosition(new UnitStore.Position(now + 1, 17));
         });
         run(in -> {
-            assertThat(in.state().position()).isEqualTo(new UnitStore.Position(now + 1, 17, 0));
+            assertThat(in.state().position()).isEqualTo(new UnitStore.Position(now + 1, 17));
             assertThat(due(in, now + 9)).containsExactly(3, 2);
             assertThat(in.state().firstDue()).isEqualTo(now + 7);
             UnitStore.Due page = in.state().loadOverdue(now + 10, Set.of(3), 1);

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// What happens to the machines of a scenario until its end. node-simulator stores it as JSON.
 ///
 /// @param until a whole minute
-/// @param hosts absent in the scripts of 0.5.0, like the following
 /// @param restartingSoftly the nodes whose restarts for updates take `softRestart`
 /// @param followsAgent whether every restart takes as long as it does in memory
 public record ScenarioScript(
@@ -34,11 +32,6 @@ public record ScenarioScript(
         Set<String> restartingSoftly,
         Assumptions.@Nullable Span softRestart,
         boolean followsAgent) {
-    public ScenarioScript {
-        hosts = Objects.requireNonNullElse(hosts, List.of());
-        restartingSoftly = Objects.requireNonNullElse(restartingSoftly, Set.of());
-    }
-
     /// @param number the event's position in the script
     /// @param toSeconds [Downtime#LASTING] if it has no end
     public record Occurrence(int number, Event event, long fromSeconds, long toSeconds) {

@@ -55,12 +55,6 @@ public record ScenarioTerms(
         Map<String, List<String>> fixedBy,
         List<Hosting> hosts,
         List<FaultyTerm> faulty) {
-    /// The terms of 0.5.0 have neither hosts nor faulty updates.
-    public ScenarioTerms {
-        hosts = Objects.requireNonNullElse(hosts, List.of());
-        faulty = Objects.requireNonNullElse(faulty, List.of());
-    }
-
     /// @param machines those of its role and product that begin without it
     public record FaultyTerm(String place, String text, String kb, List<String> machines) {}
 

@@ -63,7 +63,7 @@ public final class PlannerInput {
         for (Cluster cluster : fleet.clusters()) {
             int resyncMinutes =
                     cluster.storageSpacesDirect() ? fleet.assumptions().storageResyncMinutes() : 0;
-            peers.add(new AgentClusterCheck.Peers(cluster.nodes(), resyncMinutes, true, cluster.witnessHost()));
+            peers.add(new AgentClusterCheck.Peers(cluster.nodes(), resyncMinutes, cluster.witnessHost()));
         }
 
         return peers;

@@ -6,7 +6,6 @@ import io.hotfleet.domain.message.StressText;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -45,15 +44,6 @@ public record StressReport(
                 description =
                         "The services, other than pairs, that can still be stopped after all free remedies; empty without moves.")
         List<String> endangeredAfterMoves) {
-    /// node-simulator 0.6.0 sends no notes, and 0.7.0 neither proposed groups nor moves.
-    public StressReport {
-        proposedGroups = Objects.requireNonNullElse(proposedGroups, List.of());
-        moves = Objects.requireNonNullElse(moves, List.of());
-        endangeredAfterMoves = Objects.requireNonNullElse(endangeredAfterMoves, List.of());
-        notes = Objects.requireNonNullElse(
-                notes, warnings.stream().map(Message::english).toList());
-    }
-
     @Schema(name = "StressSubject")
     @JsonInclude(JsonInclude.Include.ALWAYS)
     public record Subject(
@@ -144,14 +134,6 @@ public record StressReport(
                     description =
                             "Whether it only repeats a cluster, or keeps doubtful names or a doubtful cluster apart. It is no service then, and counts nowhere.")
             boolean auxiliary) {
-        /// node-simulator 0.6.0 sends none of the lists.
-        public Subject {
-            members = Objects.requireNonNullElse(members, List.of());
-            assumes = Objects.requireNonNullElse(assumes, List.of());
-            places = Objects.requireNonNullElse(places, List.of());
-            heldHosts = Objects.requireNonNullElse(heldHosts, List.of());
-        }
-
         public static Subject untested(
                 String name, String kind, List<String> members, boolean claimed, boolean auxiliary, Message why) {
             return new Subject(

@@ -233,9 +233,7 @@ public record StressSections(StressReport report) {
     }
 
     private static Optional<Message> faultyUpdate(Subject subject) {
-        // node-simulator 0.7.0 sends only the older field.
         Optional<Message> limit = Optional.ofNullable(subject.crashMinutes())
-                .or(() -> Optional.ofNullable(subject.faultyUpdateMinutes()))
                 .map(minutes -> minutes == 0
                         ? StressText.STRESS_FAULTY_NO_TIME.of()
                         : StressText.STRESS_FAULTY_LIMIT.of(Duration.ofMinutes(minutes)));

@@ -14,9 +14,6 @@ final class German {
     /// The fixed texts of gates, remedies and steps.
     static final Map<String, String> FIXED = read("de/messages.json");
 
-    /// The sentences of reports that were stored without codes. It does not grow.
-    static final UncodedSentences STORED = new UncodedSentences(merged("de/messages.json", "de/stored.json"));
-
     /// The symptoms, notes and sources of the shipped catalogue.
     static final Map<String, String> CATALOGUE = read("de/catalogue.json");
 

@@ -66,16 +66,12 @@ public enum Language {
         return this == DE ? German.FIXED.getOrDefault(english, english) : english;
     }
 
-    /// A text of a report that may have been stored. Its English is parsed only if it has no usable code.
+    /// A text of a report that may have been stored. It stays English if it has no usable code and is no fixed text.
     public String stored(String english, Message message) {
         if (this == EN && !isReworded(message)) {
             return english;
         }
-        return Message.beside(english, message).equals(message) ? render(() -> text(message)) : uncodedText(english);
-    }
-
-    private String uncodedText(String english) {
-        return this == DE ? German.STORED.translate(english) : english;
+        return Message.beside(english, message).equals(message) ? render(() -> text(message)) : translate(english);
     }
 
     private static boolean isReworded(Message message) {
@@ -150,9 +146,7 @@ public enum Language {
             return Sentence.of(germanMessage(diagnostic, arguments));
         }
         Message coded = diagnostic.messages().get("issue");
-        Sentence issue = coded == null
-                ? UncodedIssue.inGerman(english)
-                : Sentence.of(DE.passages(Message.beside(english, coded)));
+        Sentence issue = Sentence.of(DE.passages(Message.beside(english, coded)));
         arguments.put("issue", issue.text());
         String message = germanMessage(diagnostic, arguments);
         int start = message.indexOf(issue.text()) + issue.before().length();
@@ -163,10 +157,7 @@ public enum Language {
     }
 
     private static String germanArgument(String name, String english, Message message) {
-        if (message != null || PROSE_ARGUMENTS.contains(name)) {
-            return DE.stored(english, message);
-        }
-        return name.equals("channels") ? UncodedIssue.channels(english) : english;
+        return message != null || PROSE_ARGUMENTS.contains(name) ? DE.stored(english, message) : english;
     }
 
     private static String germanMessage(Diagnostic diagnostic, Map<String, String> arguments) {

@@ -10,6 +10,8 @@ import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Route;
 import io.hotfleet.domain.eligibility.Step;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.TrackText;
 import io.hotfleet.report.Golden;
 import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.JsonReport;
@@ -29,8 +31,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class LanguageTest {
     private static final Pattern TRANSLATED = Pattern.compile("(?:\\btr\\(|Map\\.entry\\([^,]+,)\\s*\"([^\"]*)\"");
@@ -69,7 +69,9 @@ class LanguageTest {
 
     @Test
     void aGermanPageMarksAndEscapesASymptomWithoutTranslation() throws IOException {
-        Diagnostic issue = Diagnostic.of(DiagnosticCode.KNOWN_ISSUE, "KB5066835: <b>DHCP</b> stops; no fix is known.")
+        Diagnostic issue = Diagnostic.of(
+                        DiagnosticCode.KNOWN_ISSUE,
+                        TrackText.ISSUE_WITHOUT_FIX.of("KB5066835", Message.english("<b>DHCP</b> stops")))
                 .about("dhcp-1");
         JsonMapper mapper = new JsonMapper();
         ObjectNode json = (ObjectNode) mapper.readTree(Golden.read(Golden.CONTRACT.resolve("report.json")));
@@ -129,19 +131,11 @@ class LanguageTest {
         assertThat(Language.EN.message(warning)).isEqualTo(warning.message());
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "g.json: 3 rows read: 2 machines, 1 joined to their machine"
-                        + " | g.json: 3 Zeilen gelesen: 2 Computer, 1 ihrem Computer zugeordnet",
-                "a (connected since 2026-01-02, g.json), b (not connected, g.json)"
-                        + " | a (verbunden seit 2026-01-02, g.json), b (nicht verbunden, g.json)",
-                "a sentence of a later version, with $1 | a sentence of a later version, with $1"
-            })
-    void aStoredSentenceIsTranslatedAsFarAsItIsKnown(String english, String german) {
-        assertThat(Language.DE.stored(english, null)).isEqualTo(german);
-        assertThat(Language.EN.stored(english, null)).isEqualTo(english);
+    @Test
+    void aSentenceThatWasStoredWithoutACodeStaysEnglish() {
+        String english = "g.json: 3 rows read: 2 machines, 1 joined to their machine, with $1";
+
+        assertThat(Language.DE.stored(english, null)).isEqualTo(english);
     }
 
     private static Set<String> placeholders(String template) {

@@ -62,9 +62,6 @@ public final class DataDirectory {
     public void copyRunning(DatabaseAddress admin, Sink sink) throws IOException {
         try (Connection connection = admin.connect();
                 Statement statement = connection.createStatement()) {
-            if (row(statement, "show wal_level").getFirst().equals("minimal")) {
-                throw Failure.of("an earlier release started this stack; run hotfleet down, then back up again");
-            }
             // The slot keeps the log from being recycled until this connection closes.
             statement.execute("select pg_create_physical_replication_slot('backup_' || pg_backend_pid(), true, true)");
             statement.execute("select pg_backup_start('hotfleet', true)");

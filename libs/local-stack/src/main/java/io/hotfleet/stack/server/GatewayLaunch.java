@@ -18,30 +18,10 @@ import java.util.TreeMap;
 public record GatewayLaunch(Home home, URI url, PortPlan ports) {
     public static final String NAME = "gateway";
 
-    /// For these resources, the command of version 0.2.0 ignores the path of `--server`. They are therefore also
-    /// served without their service's prefix.
-    private static final Map<Service, List<String>> UNPREFIXED = Map.of(
-            Service.LICENSING, List.of("images", "price-plans"),
-            Service.PATCH, List.of("known-issues", "other-updates", "releases"),
-            Service.SIMULATOR,
-                    List.of(
-                            "actuals",
-                            "apply",
-                            "checks",
-                            "compliance",
-                            "explanations",
-                            "inventories",
-                            "lints",
-                            "rehearsal-reports",
-                            "rehearsals"));
-
     /// The service of each path prefix. The console gets all other paths.
     public static Map<String, Service> routes() {
         Map<String, Service> routes = new TreeMap<>();
-        UNPREFIXED.forEach((service, resources) -> {
-            routes.put(service.prefix(), service);
-            resources.forEach(resource -> routes.put("/api/v1/" + resource, service));
-        });
+        Service.keepingData().forEach(service -> routes.put(service.prefix(), service));
         return routes;
     }
 

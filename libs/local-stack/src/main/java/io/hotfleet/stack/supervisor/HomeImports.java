@@ -44,7 +44,7 @@ import org.jspecify.annotations.NullMarked;
 /// with no process or socket. The databases themselves are read only when the folder's copies may be outdated:
 ///
 /// - If an earlier release last ran the embedded PostgreSQL, or it was restored, it is started once to renew them.
-/// - While the stack of an earlier release is running, its database is read each time.
+/// - While a stack starts and has not yet renewed them, its database is read each time.
 /// - With `HOTFLEET_DATABASE_URL` and no running stack, that database is read each time: others can change it.
 @NullMarked
 public final class HomeImports {
@@ -99,7 +99,6 @@ public final class HomeImports {
         if (status.isEmpty()) {
             return;
         }
-        boolean earlierRelease = !keepsCopiesCurrent(SupervisorState.read(home));
         ImportDelivery delivery = delivery(home, status.get()::url);
         for (Section<?> section : Section.ALL) {
             Service owner = ImportDelivery.owner(section);
@@ -109,10 +108,6 @@ public final class HomeImports {
             if (!status.get().member(owner).state().equals(StackStatus.READY)) {
                 messages.accept("%s is not ready; it gets the imported %s when hotfleet up completes"
                         .formatted(owner.module(), section.noun()));
-            } else if (running.outdated() || (earlierRelease && section != Section.RELEASES)) {
-                messages.accept(("warning: the running stack is from an earlier release; it gets the imported %s after"
-                                + " hotfleet down and up")
-                        .formatted(section.noun()));
             } else {
                 send(delivery, section, pending, before);
                 pending = pending.with(section, List.of());
@@ -196,14 +191,7 @@ public final class HomeImports {
             // The first start is still creating the database.
             return Optional.of(VendorDocument.EMPTY);
         }
-        Optional<DatabaseAddress> named =
-                external.filter(server -> server.shown().equals(address));
-        if (named.isEmpty() && status.get().healthy() && !keepsCopiesCurrent(SupervisorState.read(home))) {
-            throw Failure.of(("the running stack is from an earlier release and stores its imports on %s: set %s, or"
-                            + " restart the stack with hotfleet down and up")
-                    .formatted(address, DatabaseAddress.VARIABLE));
-        }
-        return named.map(HomeImports::from);
+        return external.filter(server -> server.shown().equals(address)).map(HomeImports::from);
     }
 
     private VendorDocument fromExternal(DatabaseAddress server) {

@@ -25,7 +25,6 @@ public enum Purpose {
         return query;
     }
 
-    /// The commands of earlier releases send no query unless they need the console.
     static Purpose ofQuery(@Nullable String query) {
         return Arrays.stream(values())
                 .filter(purpose -> purpose.query.equals(query))

@@ -60,16 +60,12 @@ public final class StackLease implements AutoCloseable {
         // A command that merely uses a running stack does not rebuild the jars from under it.
         if (console) {
             SourceBuild.STACK.update();
-        } else if (SupervisorClient.find(home).map(SupervisorClient::outdated).orElse(true)) {
+        } else if (SupervisorClient.find(home).isEmpty()) {
             SourceBuild.BACKEND.update();
         }
         try {
             for (int tries = 0; tries < TRIES_MAX; tries++) {
                 Optional<SupervisorClient> running = SupervisorClient.find(home);
-                if (running.isPresent() && running.get().outdated()) {
-                    Takeover.replace(home, running.get(), progress);
-                    continue;
-                }
                 SupervisorClient supervisor =
                         running.isPresent() ? running.get() : start(home, ports, console, progress);
                 Optional<InputStream> stream = supervisor.lease(purpose);

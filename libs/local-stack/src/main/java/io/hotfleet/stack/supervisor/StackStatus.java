@@ -1,6 +1,5 @@
 package io.hotfleet.stack.supervisor;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.server.GatewayLaunch;
@@ -16,7 +15,7 @@ import java.util.List;
 public record StackStatus(
         boolean stays,
         int leases,
-        @JsonAlias("keeperPid") long supervisorPid,
+        long supervisorPid,
         List<Member> members,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> problems,
         @JsonInclude(JsonInclude.Include.NON_NULL) String rejectedSettings,

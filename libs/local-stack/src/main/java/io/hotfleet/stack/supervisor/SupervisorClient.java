@@ -43,11 +43,6 @@ public final class SupervisorClient {
         return call("GET", "/status", StackStatus.class);
     }
 
-    /// Whether its stack can only be shown and stopped, not used: see [Takeover].
-    public boolean outdated() {
-        return state.outdated();
-    }
-
     long pid() {
         return state.supervisor().pid();
     }

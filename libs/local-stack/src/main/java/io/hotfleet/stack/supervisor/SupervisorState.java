@@ -13,12 +13,7 @@ import java.util.Optional;
 /// How to reach the supervisor; the file is readable by its owner alone.
 ///
 /// @param secret without which the supervisor answers nobody
-/// @param outdated whether it is a launcher of format 1, which calls itself `keeper`; not part of the file
-record SupervisorState(ProcessMark supervisor, int port, String secret, boolean outdated) {
-    SupervisorState(ProcessMark supervisor, int port, String secret) {
-        this(supervisor, port, secret, false);
-    }
-
+record SupervisorState(ProcessMark supervisor, int port, String secret) {
     /// Created on first use: most commands only find that there is no state file.
     private static final class Mapper {
         static final JsonMapper JSON = JsonMapper.builder().build();
@@ -31,12 +26,10 @@ record SupervisorState(ProcessMark supervisor, int port, String secret, boolean 
                 return Optional.empty();
             }
             JsonNode file = Mapper.JSON.readTree(home.state().toFile());
-            boolean outdated = file.has("keeper");
-            return Optional.ofNullable(
-                            Mapper.JSON.treeToValue(file.get(outdated ? "keeper" : "supervisor"), ProcessMark.class))
+            return Optional.ofNullable(Mapper.JSON.treeToValue(file.get("supervisor"), ProcessMark.class))
                     .filter(ProcessMark::alive)
                     .map(mark -> new SupervisorState(
-                            mark, file.path("port").asInt(), file.path("secret").asText(), outdated));
+                            mark, file.path("port").asInt(), file.path("secret").asText()));
         } catch (IOException e) {
             // half a file cannot be; one of another version can
             return Optional.empty();

@@ -279,49 +279,6 @@ class SupervisorTest {
         assertThat(SupervisorClient.find(home)).isPresent();
     }
 
-    @Test
-    void theStackOfAnEarlierLauncherIsShownAndStopped() throws Exception {
-        ProcessMark earlier = startEarlierLauncher(PortPlan.anyFree(), 0);
-        SupervisorClient found = SupervisorClient.find(home).orElseThrow();
-
-        StackStatus status = found.status().orElseThrow();
-        found.stop();
-
-        assertThat(status.supervisorPid()).isEqualTo(earlier.pid());
-        assertNothingRuns(List.of(earlier));
-    }
-
-    @Test
-    void theStackOfAnEarlierLauncherIsReplacedOnItsPortsAndStays() throws Exception {
-        PortPlan ports = PortPlan.anyFree();
-        ProcessMark earlier = startEarlierLauncher(ports, 0);
-
-        take().close();
-
-        StackStatus status =
-                SupervisorClient.find(home).flatMap(SupervisorClient::status).orElseThrow();
-        assertThat(earlier.alive()).isFalse();
-        assertThat(status.stays()).isTrue();
-        assertThat(status.healthy()).isTrue();
-        assertThat(Service.keepingData())
-                .allSatisfy(service -> assertThat(status.url(service)).isEqualTo(ports.url(service)));
-    }
-
-    @Test
-    void theStackOfAnEarlierLauncherIsLeftAloneWhileACommandUsesIt() throws Exception {
-        ProcessMark earlier = startEarlierLauncher(PortPlan.anyFree(), 1);
-
-        assertThatThrownBy(this::take).isInstanceOf(Failure.class).hasMessageContaining("hotfleet down");
-
-        assertThat(earlier.alive()).isTrue();
-    }
-
-    private static ProcessMark startEarlierLauncher(PortPlan ports, int leases) throws IOException {
-        Process process = Format1Launcher.start(home, ports, leases);
-        await("the earlier launcher", () -> Files.exists(home.state()) || !process.isAlive());
-        return ProcessMark.of(process.pid()).orElseThrow();
-    }
-
     private StackLease take() {
         return take(false);
     }

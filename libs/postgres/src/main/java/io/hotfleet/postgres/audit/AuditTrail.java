@@ -21,7 +21,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -31,7 +30,7 @@ public class AuditTrail {
     private static final String APPEND = """
             with head as (
                 update audit_head set number = number + 1, hash = encode(sha256(convert_to(hash || $1, 'UTF8')), 'hex')
-                where is_audited($2, $3) returning number, hash)
+                returning number, hash)
             insert into audit_entry (number, hash, event) select number, hash, $1 from head""";
     private static final String STATE = "select key, shown::text from audited_state($1, $2, $3, $4)";
 
@@ -138,26 +137,20 @@ public class AuditTrail {
             this.target = target;
         }
 
-        /// @return the state before; nothing where the target is not audited
-        Uni<Optional<Snapshot>> begin() {
-            return append(event(Stage.REQUESTED))
-                    .flatMap(kept ->
-                            kept ? state().map(Optional::of) : Uni.createFrom().item(Optional.empty()));
+        /// @return the state before
+        Uni<Snapshot> begin() {
+            return append(event(Stage.REQUESTED)).flatMap(_ -> state());
         }
 
         /// Never fails: what has happened is answered, and the trail has the request.
         ///
         /// @param failure null where there was none
-        Uni<Boolean> end(Optional<Snapshot> before, Throwable failure) {
-            if (before.isEmpty()) {
-                return Uni.createFrom().item(false);
-            }
+        Uni<Boolean> end(Snapshot before, Throwable failure) {
             ObjectNode event = event(failure == null ? Stage.DONE : Stage.FAILED);
             if (failure instanceof ProblemException refused) {
                 event.put("status", refused.type().status());
             }
-            return state().flatMap(
-                            after -> append(event.set("changes", before.get().changesTo(after))))
+            return state().flatMap(after -> append(event.set("changes", before.changesTo(after))))
                     .onFailure()
                     .recoverWithItem(this::lost);
         }
@@ -182,8 +175,7 @@ public class AuditTrail {
         }
 
         private Uni<Boolean> append(ObjectNode event) {
-            return Sql.run(client, APPEND, event.toString(), target.kind(), target.fleet())
-                    .map(rows -> rows.rowCount() > 0);
+            return Sql.run(client, APPEND, event.toString()).map(rows -> rows.rowCount() > 0);
         }
 
         private Uni<Snapshot> state() {

@@ -10,7 +10,6 @@ import jakarta.annotation.Priority;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
-import java.util.Optional;
 
 /// Records what [Audited] endpoints do, on event loops and on threads that may wait.
 @Audited("")
@@ -33,7 +32,7 @@ class AuditedCalls {
             // a caller who hangs up must not keep the outcome from the trail
             return EntityTransaction.detached(recording.begin().flatMap(before -> later(endpoint, recording, before)));
         }
-        Optional<Snapshot> before = await(recording.begin());
+        Snapshot before = await(recording.begin());
         Exception failure = null;
         try {
             return endpoint.proceed();
@@ -45,7 +44,7 @@ class AuditedCalls {
         }
     }
 
-    private static Uni<Object> later(InvocationContext endpoint, Recording recording, Optional<Snapshot> before) {
+    private static Uni<Object> later(InvocationContext endpoint, Recording recording, Snapshot before) {
         return Uni.createFrom()
                 .<Object>deferred(Unchecked.supplier(() -> (Uni<?>) endpoint.proceed()))
                 .onItemOrFailure()

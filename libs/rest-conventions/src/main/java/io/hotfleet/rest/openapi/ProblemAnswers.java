@@ -47,8 +47,7 @@ public final class ProblemAnswers implements OASFilter {
 
     private static Schema schema() {
         Schema fault = of(Schema.SchemaType.OBJECT)
-                .addProperty(
-                        "pointer", text("JSON pointer into the body. Deprecated for parameters: read `parameter`."))
+                .addProperty("pointer", text("JSON pointer into the body"))
                 .addProperty("parameter", text("The name of the invalid parameter"))
                 .addProperty("detail", text("What is wrong with it"));
         return of(Schema.SchemaType.OBJECT)

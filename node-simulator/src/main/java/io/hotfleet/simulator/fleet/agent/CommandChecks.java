@@ -78,7 +78,7 @@ class CommandChecks {
                 peer -> requests.drains(present, peer),
                 node -> scenario.witnessFailures(present, node));
         return script.peers().stream()
-                .filter(peers -> peers.cluster() && peers.machines().contains(machine))
+                .filter(peers -> peers.machines().contains(machine))
                 .findFirst()
                 .flatMap(cluster ->
                         AgentClusterCheck.refusal(machine, cluster, Minutes.notBefore(present.nowSeconds()), site));

@@ -150,13 +150,10 @@ class CommandInputs {
         if (nodes.now(present, place, Node::wasInterrupted)) {
             return Optional.of(AgentAnswer.INTERRUPTED);
         }
-        // The logs of 0.5.0 have two keys for a refusal, and no answer.
         return !nodes.now(present, place, Node::wasStopped)
                 ? Optional.empty()
-                : Stream.of(" halted", " refused")
-                        .flatMap(suffix -> log.find(node(present, command), key(command) + suffix).stream())
-                        .findFirst()
-                        .map(logged -> Objects.requireNonNullElse(logged.input().answer(), AgentAnswer.HALTED));
+                : log.find(node(present, command), key(command) + " halted")
+                        .map(logged -> logged.input().answer());
     }
 
     /// A package is verified when its command is taken; what was found is in the log, so that the past never changes.

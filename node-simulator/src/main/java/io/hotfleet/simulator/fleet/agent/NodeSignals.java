@@ -30,7 +30,6 @@ class NodeSignals {
     private static final int ALWAYS_NODES_MAX = 200;
 
     private static final int BATCH_MAX = 1_000;
-    private static final int NO_SUCH_ROUTE = 404;
     private static final int UNKNOWN_MACHINE = 422;
 
     private static final String WITH_CRASHES = """
@@ -95,15 +94,14 @@ class NodeSignals {
                 .toList();
     }
 
-    /// A machine that was deleted in patch-service must not cost the others their signals, and patch-service 0.2 takes
-    /// none.
+    /// A machine that was deleted in patch-service must not cost the others their signals.
     private void post(SimulatedFleet fleet, List<List<AttachedFeed.Signal>> byNode) {
         try {
             feed.signals(fleet.id(), byNode.stream().flatMap(List::stream).toList());
         } catch (CallRefused refused) {
             if (refused.status() == UNKNOWN_MACHINE && byNode.size() > 1) {
                 Batches.of(byNode, (byNode.size() + 1) / 2).forEach(half -> post(fleet, half));
-            } else if (refused.status() == UNKNOWN_MACHINE || refused.status() == NO_SUCH_ROUTE) {
+            } else if (refused.status() == UNKNOWN_MACHINE) {
                 Log.debugf("Signals of fleet %s were dropped: %s", fleet.id(), refused.detail());
             } else {
                 throw refused;

@@ -41,8 +41,6 @@ class UnpromptedReports {
     /// With this state, a report names the update that was running, and does not claim to have installed it.
     private static final String UNPROMPTED = "restarted without a command";
 
-    private static final int BAD_REQUEST = 400;
-
     private final NodeCache nodes;
     private final InputLog log;
     private final LiveFeed feed;
@@ -204,24 +202,12 @@ class UnpromptedReports {
                 restart.cause(),
                 List.of());
         try {
-            post(there, report);
+            feed.report(there, List.of(report));
         } catch (CallRefused e) {
             Log.warnf(
                     "patch-service rejected the restart report of %s, which is dropped: %s",
                     report.machine(), e.getMessage());
         }
         log.reported(input);
-    }
-
-    /// patch-service 0.2 and earlier reject the field `cause`, and would take a clean restart for a crash.
-    private void post(FleetId there, UpdateReport report) {
-        try {
-            feed.report(there, List.of(report));
-        } catch (CallRefused e) {
-            if (e.status() != BAD_REQUEST || (report.cause() == Cause.CLEAN && UNPROMPTED.equals(report.state()))) {
-                throw e;
-            }
-            feed.report(there, List.of(report.withoutCause()));
-        }
     }
 }

@@ -161,7 +161,7 @@ class UpdateAgent {
                     // The next exchange has the fleet's new definition.
                     return new Exchange(open.size(), 0, 0, 0, 0);
                 }
-                Halted halted = all.isEmpty() ? Halted.NONE : inputs.agreed(present, halted(there));
+                Halted halted = all.isEmpty() ? Halted.NONE : inputs.agreed(present, feed.halted(there));
                 Reply reply = new Reply(channel, halted, attention != Attention.ALL);
                 if (present.fleet().script().isPresent()) {
                     open.removeAll(catchUp(present, share, all, attention, reply));
@@ -251,14 +251,6 @@ class UpdateAgent {
             }
         }
         return answered;
-    }
-
-    private Halted halted(FleetId there) {
-        try {
-            return feed.halted(there);
-        } catch (CallRefused byOlderService) {
-            return Halted.NONE;
-        }
     }
 
     private static boolean knowsRelease(Present present, UpdateCommand command) {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.hotfleet.domain.simulation.UpdateCycle;
 import io.hotfleet.hotpatch.manifest.Manifest;
@@ -29,7 +28,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// What happened to a node from outside, as it is stored: only the members that its type needs.
 ///
-/// @param signature what the check of an offered package found; older logs say `seal`
+/// @param signature what the check of an offered package found
 /// @param digest of a package that was found intact; absent where what is in the release is made up
 /// @param until end of an entitlement; absent for none
 /// @param others the other updates that an offer or a restart installs
@@ -64,7 +63,6 @@ public record InputForm(
         this(type, kb, signature, digest, fault, value, enabler, on, until, null, null, null);
     }
 
-    private static final String SEAL = "seal";
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
@@ -94,12 +92,6 @@ public record InputForm(
         ONLINE,
         @JsonProperty("restart-refused")
         RESTART_REFUSED
-    }
-
-    @JsonProperty(SEAL)
-    @Schema(name = SEAL, deprecated = true, readOnly = true, description = "Deprecated name of `signature`")
-    public String seal() {
-        return signature;
     }
 
     /// Whether this input makes the node restart, at once or in a later step.
@@ -207,16 +199,12 @@ public record InputForm(
     }
 
     String json() {
-        return StoredJson.write(JSON, JSON.<ObjectNode>valueToTree(this).without(SEAL));
+        return StoredJson.write(JSON, this);
     }
 
     static InputForm read(String json) {
         try {
-            ObjectNode stored = JSON.readValue(json, ObjectNode.class);
-            if (stored.has(SEAL)) {
-                stored.set("signature", stored.remove(SEAL));
-            }
-            return JSON.treeToValue(stored, InputForm.class);
+            return JSON.readValue(json, InputForm.class);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("A stored node input cannot be read", e);
         }

@@ -78,6 +78,7 @@ public class Ownership {
     }
 
     void start(@Observes StartupEvent event) {
+        giveUpFormer();
         beats = ServiceThread.start("ownership", this::beat);
     }
 

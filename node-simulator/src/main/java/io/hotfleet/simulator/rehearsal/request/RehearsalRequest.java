@@ -13,7 +13,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 
 /// All that a caller asks with one rehearsal.
 ///
@@ -30,15 +29,6 @@ public record RehearsalRequest(
 
     /// The same for the same request: SHA-256 over names and contents of the files, the releases and the terms.
     public String fingerprint() {
-        return fingerprint(RequestText.current(overlay, terms));
-    }
-
-    /// Whether an earlier release stored this fingerprint for the same request.
-    public boolean hadFingerprint(String stored) {
-        return RequestText.ofFormat1(overlay, terms).map(this::fingerprint).equals(Optional.of(stored));
-    }
-
-    private String fingerprint(String afterFiles) {
         MessageDigest digest = sha256();
         try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
             for (Source source : sources) {
@@ -51,7 +41,7 @@ public record RehearsalRequest(
                     out.write((mapping + '\n').getBytes(StandardCharsets.UTF_8));
                 }
             }
-            out.write(afterFiles.getBytes(StandardCharsets.UTF_8));
+            out.write(RequestText.of(overlay, terms).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,8 +3,6 @@ package io.hotfleet.simulator.rehearsal.request;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.rehearsal.RehearsalParameters;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /// The text of a request's releases and parameters that goes into its fingerprint.
@@ -15,25 +13,12 @@ import org.jspecify.annotations.NullMarked;
 final class RequestText {
     private RequestText() {}
 
-    static String current(List<Release> overlay, RehearsalParameters parameters) {
-        return text(overlay, row -> ", channels=" + row.channels(), "RehearsalParameters", parameters);
-    }
-
-    /// Empty for a request with channels, which format 1 did not have.
-    static Optional<String> ofFormat1(List<Release> overlay, RehearsalParameters parameters) {
-        return overlay.stream().allMatch(row -> row.channels() == null)
-                ? Optional.of(text(overlay, _ -> "", "Terms", parameters))
-                : Optional.empty();
-    }
-
-    private static String text(
-            List<Release> overlay, Function<Release, String> suffix, String label, RehearsalParameters parameters) {
-        return "%s\n%s[period=Period[from=%s, to=%s], seed=%s, pricePlan=%s, runs=%s, detail=%s]"
+    static String of(List<Release> overlay, RehearsalParameters parameters) {
+        return "%s\nRehearsalParameters[period=Period[from=%s, to=%s], seed=%s, pricePlan=%s, runs=%s, detail=%s]"
                 .formatted(
                         overlay.stream()
-                                .map(row -> "Release[" + fields(row) + suffix.apply(row) + "]")
+                                .map(row -> "Release[" + fields(row) + ", channels=" + row.channels() + "]")
                                 .toList(),
-                        label,
                         parameters.period().from(),
                         parameters.period().to(),
                         parameters.seed(),

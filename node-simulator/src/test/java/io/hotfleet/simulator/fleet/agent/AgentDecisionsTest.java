@@ -106,7 +106,7 @@ class AgentDecisionsTest {
     private Present asScenario(Instant witnessFails) {
         ScenarioScript.Event failure = new ScenarioScript.Event(
                 witnessFails, null, null, null, 0, NODES, ScenarioScript.Kind.WITNESS_OFFLINE, null, 0, Map.of());
-        AgentClusterCheck.Peers cluster = new AgentClusterCheck.Peers(NODES, RESYNC_MINUTES, true, null);
+        AgentClusterCheck.Peers cluster = new AgentClusterCheck.Peers(NODES, RESYNC_MINUTES, null);
         ScenarioScript script =
                 new ScenarioScript(NOW, List.of(failure), List.of(cluster), List.of(), Set.of(), null, true);
         SimulatedFleet scripted = new SimulatedFleet(

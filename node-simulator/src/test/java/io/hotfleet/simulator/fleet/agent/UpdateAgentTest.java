@@ -186,15 +186,6 @@ class UpdateAgentTest {
                         "web-2 KB1 restarted without a command POWER_LOSS");
     }
 
-    @Test
-    void aServiceThatKnowsNoCausesLearnsOnlyOfTheLossOfPower() {
-        patch.rejectCauses();
-
-        restartTwoNodes("no-causes");
-
-        assertThat(restarts()).containsExactly("web-2 KB1 restarted without a command null");
-    }
-
     private static void restartTwoNodes(String name) {
         fleet(name);
         post("/api/v1/fleets/" + name + "/nodes/web-1/restart", "").statusCode(202);

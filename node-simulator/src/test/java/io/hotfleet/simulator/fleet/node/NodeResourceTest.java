@@ -84,10 +84,7 @@ class NodeResourceTest {
         get("web-1?at=" + BEFORE).body("state", equalTo("downloading")).body("memory.hooks", equalTo(0));
         get("web-1/hooks?at=2025-02-01T00:00:00Z").body("items", empty());
         get("web-1?at=2025-03-01T00:00:00Z").statusCode(400).body("detail", startsWith("at: '2025-03"));
-        get("web-1?at=noon")
-                .statusCode(400)
-                .body("errors[0].parameter", equalTo("at"))
-                .body("errors[0].pointer", equalTo("/at"));
+        get("web-1?at=noon").statusCode(400).body("errors[0].parameter", equalTo("at"));
         get("?state=asleep").statusCode(400).body("detail", startsWith("state: 'asleep' is not one of offered, down"));
     }
 

@@ -42,9 +42,9 @@ class OwnershipTest {
 
     @Test
     void onlyWhatIsUnderWayIsConfirmed() throws SQLException {
+        ownership.hold("rheld");
         insert("rheld", ownership.name(), 3_600);
         insert("rlost", ownership.name(), 3_600);
-        ownership.hold("rheld");
 
         ownership.confirm();
 
@@ -64,8 +64,8 @@ class OwnershipTest {
         try (Connection connection = database.getConnection();
                 PreparedStatement insert = connection.prepareStatement("""
                         insert into rehearsal (id, created_at, state, fleet, servers, period_from, period_to,
-                          request_hash, plays, owner, heard_at)
-                        values (?, now(), 'RUNNING', 'test', 1, '2025-01', '2025-01', 'hash', '{}', ?,
+                          request_hash, owner, heard_at)
+                        values (?, now(), 'RUNNING', 'test', 1, '2025-01', '2025-01', 'hash', ?,
                           now() - ? * interval '1 second')""")) {
             insert.setString(1, id);
             insert.setString(2, owner);

@@ -98,8 +98,8 @@ class StoredRequestsTest {
         try (Connection connection = database.getConnection();
                 PreparedStatement insert = connection.prepareStatement("""
                         insert into rehearsal (id, created_at, state, fleet, servers, period_from, period_to,
-                          request_hash, plays, owner, heard_at)
-                        values (?, now(), 'RUNNING', 'test', 1, '2025-01', '2025-01', 'hash', '{}', ?,
+                          request_hash, owner, heard_at)
+                        values (?, now(), 'RUNNING', 'test', 1, '2025-01', '2025-01', 'hash', ?,
                           now() - ? * interval '1 second')""")) {
             insert.setString(1, id);
             insert.setString(2, owner);

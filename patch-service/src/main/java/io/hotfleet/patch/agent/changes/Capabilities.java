@@ -5,8 +5,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
-/// What an agent can do beyond the commands INSTALL and FIX. It says so in a header, which an older patch-service
-/// ignores; an unknown field in the body would be refused.
+/// What an agent can do beyond the commands INSTALL and FIX. It says so in a header.
 @NullMarked
 public final class Capabilities {
     private static final String HEADER = "Hotfleet-Capabilities";

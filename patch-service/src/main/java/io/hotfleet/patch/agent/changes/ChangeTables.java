@@ -2,7 +2,6 @@ package io.hotfleet.patch.agent.changes;
 
 import io.hotfleet.patch.fleet.FleetNotFound;
 import io.hotfleet.patch.fleet.Fleets;
-import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.packaging.PackageDigests;
 import io.hotfleet.patch.planner.store.NodeCodec;
 import io.hotfleet.patch.planner.store.StateTables;
@@ -26,15 +25,13 @@ import java.util.Set;
 /// Commands that are open as of now. Blocks: for virtual threads.
 @Singleton
 final class ChangeTables {
-    private static final String FLEET = """
-            select f.fleet, f.version, f.cursor, l.fleet is not null from fleet f left join live_fleet l using (fleet)
-            where f.id = $1""";
+    private static final String FLEET = "select fleet, version, cursor from fleet where id = $1";
     private static final String POSITIONS = """
             select f.id, f.fleet, f.cursor,
               (select count(*)::int from (select from open_command where fleet = f.fleet and withdrawn is null limit $1) o)
             from live_fleet l join fleet f using (fleet)""";
     private static final String COLUMNS = """
-            select u.unit, u.at, u.due, u.rested_from, u.settled, u.command, u.command_at, u.command_machine, u.command_fix,
+            select u.unit, u.at, u.due, u.rested_from, u.deferrals, u.command, u.command_at, u.command_machine, u.command_fix,
               u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, m.name, m.product,
               u.command_others, n.kb, n.fix, n.marks, n.others
             """;
@@ -97,11 +94,7 @@ final class ChangeTables {
         if (!rows.hasNext()) {
             throw new FleetNotFound(id);
         }
-        Row row = rows.next();
-        if (!row.getBoolean(3)) {
-            throw LiveFleetTables.notLive(id);
-        }
-        return row;
+        return rows.next();
     }
 
     /// A short page means that there are no further commands, so those that are omitted are made up for.

@@ -11,21 +11,16 @@ import io.hotfleet.patch.catalog.ReleaseOverlay;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.FleetDefinition.Pace;
 import io.hotfleet.planner.policy.Strategy;
-import io.hotfleet.planner.steps.Scheduler;
 import io.hotfleet.rest.Faults;
-import java.time.YearMonth;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/// What a fleet is told. Without `from` and `to` it is a live one.
+/// What a fleet is told.
 ///
 /// @param releases rows in the form of the release data, for this fleet alone
 public record FleetBody(
         Strategy strategy,
-        YearMonth from,
-        YearMonth to,
         Long seed,
         Policy policy,
         Assumptions assumptions,
@@ -40,21 +35,11 @@ public record FleetBody(
 
         @Schema(minimum = "1", maximum = "" + SILENCE_SECONDS_MAX)
         Integer rebootTimeoutSeconds) {
-    private static final int MONTHS_MAX = 120;
     private static final int SILENCE_SECONDS_MAX = 86_400;
 
     public FleetDefinition checked() {
         Faults faults = new Faults();
-        boolean complete = strategy != null && from != null && to != null;
-        boolean live = from == null && to == null;
-        if (!complete && !live) {
-            faults.add(
-                    "/strategy", "a rehearsal needs strategy, from and to; a live fleet must have neither from nor to");
-        }
-        if (complete && (to.isBefore(from) || from.until(to, ChronoUnit.MONTHS) >= MONTHS_MAX)) {
-            faults.add("/to", "must be within %d months from %s".formatted(MONTHS_MAX, from));
-        }
-        checkLive(faults, live);
+        checkTimes(faults);
         if (policy != null) {
             check(faults, policy, "/policy");
         }
@@ -65,8 +50,8 @@ public record FleetBody(
         List<Release> rows = ReleaseOverlay.read(releases, "/releases");
         return new FleetDefinition(
                 strategy,
-                from,
-                to,
+                null,
+                null,
                 seed,
                 policy,
                 assumptions == null ? null : assumptions.ofLiveFleet(),
@@ -76,16 +61,7 @@ public record FleetBody(
                 rebootTimeoutSeconds);
     }
 
-    private void checkLive(Faults faults, boolean live) {
-        if (!live && (clock != null || heartbeatSeconds != null || rebootTimeoutSeconds != null)) {
-            faults.add("/clock", "clock, heartbeatSeconds and rebootTimeoutSeconds apply only to live fleets");
-        }
-        if (!live && policy != null && (policy.installer() != null || policy.needsApproval())) {
-            faults.add("/policy", "installer and approvalRequired apply only to live fleets");
-        }
-        if (!live && policy != null && !Scheduler.supports(policy)) {
-            faults.add("/policy", Scheduler.UNSUPPORTED);
-        }
+    private void checkTimes(Faults faults) {
         silence(faults, "/heartbeatSeconds", heartbeatSeconds);
         silence(faults, "/rebootTimeoutSeconds", rebootTimeoutSeconds);
         if (rebootTimeoutSeconds != null && heartbeatSeconds == null) {

@@ -4,7 +4,6 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.ScheduleText;
 import io.hotfleet.domain.fleet.Window;
-import io.hotfleet.patch.compatibility.SingleRuleClients;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.ProblemException;
 import java.time.DateTimeException;
@@ -48,12 +47,6 @@ public final class WindowBody {
     /// Of a declaration, whose policy may omit a live schedule that the window spells out.
     public static MaintenanceWindow declared(Window body, Policy policy) {
         return body != null && body.schedule() != null && body.zone() != null ? body.resolve() : window(body, policy);
-    }
-
-    /// [#window], in place of the stored one.
-    public static MaintenanceWindow replacing(MaintenanceWindow stored, Window body, Policy policy) {
-        MaintenanceWindow wanted = window(body, policy);
-        return stored == null || body == null ? wanted : SingleRuleClients.replacing(stored, body, wanted);
     }
 
     /// @param body null without a window

@@ -104,8 +104,7 @@ class DeclarationService implements FleetDifference.Spelling {
                 FleetRow fleet = fleets.read(transaction, id);
                 FleetDefinition definition = fleets.plan(transaction, fleet).definition();
                 return Optional.of(new Registry.Registered(
-                        definition.live(),
-                        definition.live() && LiveFleetTables.isSimulated(transaction, fleet.number()),
+                        LiveFleetTables.isSimulated(transaction, fleet.number()),
                         new Registry.Definition(definition.seed(), null, definition.releases(), definition.policy())));
             } catch (FleetNotFound absent) {
                 return Optional.empty();
@@ -259,7 +258,7 @@ class DeclarationService implements FleetDifference.Spelling {
         Instant now = live.clock().instant();
         FleetClock clock = clock(body, now);
         Optional<Integer> created = FleetTables.createIfAbsent(
-                transaction, new FleetTables.Told(id, fleets.text(definition), "", clock.minute(now)));
+                transaction, new FleetTables.Told(id, fleets.text(definition), clock.minute(now)));
         created.ifPresent(number -> {
             LiveFleetTables.add(transaction, LiveFleet.of(number, clock, definition));
             new FleetRecords(transaction, number).freezes(definition.policy());

@@ -5,7 +5,6 @@ import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.rest.openapi.ParameterOrder;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -13,7 +12,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -43,8 +41,7 @@ class ExportResource {
             @RestQuery("reportedGuests")
                     @Parameter(
                             description =
-                                    "Whether the placements that hosts report are written too, so that applying the file records them",
-                            extensions = @Extension(name = ParameterOrder.ADDED, value = "1"))
+                                    "Whether the placements that hosts report are written too, so that applying the file records them")
                     boolean reportedGuests) {
         Map<String, Facts> facts = licensed.of(fleets.read(fleet, LiveTransaction::name));
         return fleets.scan(

@@ -94,17 +94,13 @@ interface LicensingDeclarations {
 
     /// @param statuses of the machines whose live facts give another result than the declared ones, and of those that
     ///     stay although they are not declared
-    /// @param domains of the machines that keep another domain than the declared one; an earlier release omits them
+    /// @param domains of the machines that keep another domain than the declared one
     @JsonIgnoreProperties(ignoreUnknown = true)
     @RegisterForReflection(registerFullHierarchy = true)
-    record Result(
-            boolean changed,
-            List<Change> changes,
-            Map<String, Status> statuses,
-            @Nullable Map<String, String> domains) {
+    record Result(boolean changed, List<Change> changes, Map<String, Status> statuses, Map<String, String> domains) {
         /// The declaration as this service must take it, with what licensing-service keeps.
         DeclarationBody corrected(DeclarationBody body) {
-            return body.with(statuses, Objects.requireNonNullElse(domains, Map.of()));
+            return body.with(statuses, domains);
         }
     }
 }

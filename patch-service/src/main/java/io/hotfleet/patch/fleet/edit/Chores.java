@@ -6,7 +6,6 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.compatibility.StatedPolicy;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.body.ClusterBody;
 import io.hotfleet.patch.fleet.body.FleetBody;
@@ -99,8 +98,7 @@ record Chores(FleetTransaction in, FleetPlan plan) {
     @Nullable
     MaintenanceWindow setClusterWindow(String name, @Nullable Window window) {
         RegisteredCluster before = cluster(name);
-        MaintenanceWindow wanted =
-                WindowBody.replacing(before.window(), window, plan.definition().policy());
+        MaintenanceWindow wanted = WindowBody.window(window, plan.definition().policy());
         change(List.of(name), members -> {
             if (!before.with(wanted).equals(before)) {
                 members.change(before.with(wanted));
@@ -112,10 +110,7 @@ record Chores(FleetTransaction in, FleetPlan plan) {
     /// Returns the machine's own window afterwards.
     @Nullable
     String setMachineWindow(RegisteredMachine before, @Nullable Window body) {
-        MaintenanceWindow window = WindowBody.replacing(
-                before.window() == null ? null : MaintenanceWindow.parse(before.window()),
-                body,
-                plan.definition().policy());
+        MaintenanceWindow window = WindowBody.window(body, plan.definition().policy());
         RegisteredMachine after = before.with(before.roles(), window == null ? null : window.text(), before.source());
         change(List.of(), members -> members.change(after));
         return after.window();

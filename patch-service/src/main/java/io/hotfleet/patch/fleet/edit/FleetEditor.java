@@ -3,7 +3,6 @@ package io.hotfleet.patch.fleet.edit;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
-import io.hotfleet.patch.compatibility.StatedPolicy;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.body.WindowBody;

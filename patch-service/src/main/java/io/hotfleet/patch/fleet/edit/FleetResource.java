@@ -3,7 +3,6 @@ package io.hotfleet.patch.fleet.edit;
 import io.hotfleet.api.FleetView;
 import io.hotfleet.api.MachineView;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.patch.compatibility.StatedPolicy;
 import io.hotfleet.patch.fleet.body.FleetBody;
 import io.hotfleet.patch.fleet.body.ImportResult;
 import io.hotfleet.patch.fleet.body.MachineBody;
@@ -69,7 +68,7 @@ class FleetResource {
     @Audited("fleet")
     @Operation(
             summary = "Create a fleet",
-            description = "Without `from` and `to` the fleet is live, on the wall clock or on its own `clock`."
+            description = "The fleet runs on the wall clock, or on its own `clock`."
                     + " Repeating the request changes nothing; a different body returns 409.")
     public Defined define(@PathParam("fleet") FleetId fleet, @NotNull FleetBody body) {
         return new Defined(fleet, service.define(fleet, body));
@@ -133,19 +132,9 @@ class FleetResource {
     @Consumes({MediaType.APPLICATION_JSON, Batch.NDJSON})
     @Operation(
             summary = "Register up to 1,000 machines",
-            description = "If its `cluster` does not list a machine, it joins as a voting node in a live fleet; a"
-                    + " rehearsal returns 409.")
+            description = "If its `cluster` does not list a machine, it joins as a voting node.")
     public ImportResult machines(@PathParam("fleet") FleetId fleet, @NotNull List<MachineBody> machines) {
         return service.machines(fleet, machines);
-    }
-
-    @PUT
-    @Audited("machine")
-    @Path("fixes")
-    @Consumes({MediaType.APPLICATION_JSON, Batch.NDJSON})
-    @Operation(summary = "Schedule one restart for the fixes of these machines, before any update")
-    public ImportResult fixes(@PathParam("fleet") FleetId fleet, @NotNull List<FleetService.FixBody> fixes) {
-        return service.fixes(fleet, fixes);
     }
 
     @GET

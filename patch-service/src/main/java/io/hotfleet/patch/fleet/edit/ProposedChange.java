@@ -4,7 +4,6 @@ import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
-import io.hotfleet.patch.compatibility.StatedPolicy;
 import io.hotfleet.patch.fleet.Freezes;
 import io.hotfleet.patch.fleet.body.GroupBody;
 import io.hotfleet.patch.fleet.body.MachineBody;

@@ -33,7 +33,6 @@ import io.vertx.sqlclient.Row;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,13 +47,12 @@ import java.util.Set;
 public class FleetQueries {
     /// Numbers of machines are given once: those that left are counted apart.
     private static final String FLEETS = """
-            select f.id, l.fleet is not null, f.definition::json ->> 'strategy', f.definition::json ->> 'from',
-              f.definition::json ->> 'to', f.clock,
+            select f.id, f.definition::json ->> 'strategy',
               (select count(*) from cluster c where c.fleet = f.fleet),
               f.machines - (select count(*) from departed_machine d where d.fleet = f.fleet),
               l.real_ms, l.fleet_ms, l.factor, f.version, l.paused_by, l.paused_reason, l.paused_since,
-              coalesce(l.simulated, false), l.steps_until is not null
-            from fleet f left join live_fleet l using (fleet)
+              l.simulated, l.steps_until is not null
+            from fleet f join live_fleet l using (fleet)
             where ($1::text is null or f.id > $1) and ($3::text is null or f.id = $3)
               and ($4::text[] is null or f.id = any($4))
             order by f.id limit $2""";
@@ -119,7 +117,7 @@ public class FleetQueries {
                     .with(
                             fleets.plan(transaction, fleet).definition(),
                             new RestoreTables(transaction, fleet.number()).missing());
-            return new Versioned<>(view, row.getInteger(11));
+            return new Versioned<>(view, row.getInteger(7));
         });
     }
 
@@ -187,25 +185,17 @@ public class FleetQueries {
     }
 
     private static FleetView fleet(Row row, Instant now) {
-        boolean live = row.getBoolean(1);
         return new FleetView(
                 row.getString(0),
-                live,
-                row.getString(2),
-                month(row.getString(3)),
-                month(row.getString(4)),
-                live ? LiveFleetTables.clock(row, 8).at(now) : Minutes.instant(row.getInteger(5)),
-                row.getInteger(6),
-                row.getInteger(7),
-                PauseTables.of(row, 12),
+                row.getString(1),
+                LiveFleetTables.clock(row, 4).at(now),
+                row.getInteger(2),
+                row.getInteger(3),
+                PauseTables.of(row, 8),
                 null,
-                row.getBoolean(15),
-                row.getBoolean(16),
+                row.getBoolean(11),
+                row.getBoolean(12),
                 null);
-    }
-
-    private static YearMonth month(String text) {
-        return text == null ? null : YearMonth.parse(text);
     }
 
     private List<Versioned<ClusterView>> clusters(

@@ -89,8 +89,7 @@ final class ReportedUpdates {
                             .name()
                             .toLowerCase(Locale.ROOT),
                     row.getString(10),
-                    ReportMeaning.stored(row.getString("code"), row.getString(5))
-                            .codeName(),
+                    row.getString("code"),
                     List.of(row.getArrayOfStrings("others")),
                     List.of(row.getArrayOfStrings("failed")),
                     WindowsError.codeIn(row.getString(5)),

@@ -1,14 +1,12 @@
 package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.domain.time.FleetClock;
-import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.MachineNames;
 import io.hotfleet.patch.fleet.MemberTables;
-import io.hotfleet.patch.fleet.UnknownMachine;
 import io.hotfleet.patch.fleet.body.ClusterBody;
 import io.hotfleet.patch.fleet.body.FleetBody;
 import io.hotfleet.patch.fleet.body.ImportResult;
@@ -20,33 +18,19 @@ import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.MachineRemoval;
 import io.hotfleet.planner.state.LiveFleet;
-import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.postgres.Database;
-import io.hotfleet.postgres.Transaction;
-import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.rest.JsonBody;
 import io.quarkus.logging.Log;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.validation.constraints.NotNull;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /// Enters fleets, clusters and machines, and lists what became of them.
 @ApplicationScoped
 public class FleetService {
-    private static final String FIX = """
-        update node set fix = 1 where fleet = $1 and machine = any($2) and fix = 0 returning machine\
-        """;
-    private static final String FIX_DUE = """
-        update unit set due = least(due, $3) where fleet = $1 and unit = any($2)\
-        """;
-
     private final LiveFleets live;
     private final Database database;
     private final Fleets fleets;
@@ -62,27 +46,15 @@ public class FleetService {
         this.clock = clock;
     }
 
-    @JsonBody
-    public record FixBody(@NotNull(message = "is missing.") String machine) implements AuditedItem {
-        @Override
-        public String auditKey() {
-            return machine;
-        }
-    }
-
     /// True if the fleet is new; a known one with the same body is left as it is.
     public boolean define(FleetId id, FleetBody body) {
         FleetDefinition definition = body.checked();
-        String rows = definition.live()
-                ? ""
-                : fleets.text(fleets.catalogue().overlaid(definition.releases()).rows());
         Instant now = clock.instant();
         FleetClock pace = pace(definition, now);
-        long start = definition.live() ? pace.minute(now) : Minutes.firstOf(definition.from());
-        Told told = new Told(id, fleets.text(definition), rows, start);
+        Told told = new Told(id, fleets.text(definition), pace.minute(now));
         return database.inTransaction(transaction -> {
             Optional<Integer> created = FleetTables.create(transaction, told);
-            if (created.isPresent() && definition.live()) {
+            if (created.isPresent()) {
                 LiveFleetTables.add(transaction, LiveFleet.of(created.get(), pace, definition));
                 new FleetRecords(transaction, created.get()).freezes(definition.policy());
             }
@@ -128,34 +100,6 @@ public class FleetService {
                     FleetRow fleet = fleets.lock(transaction, id);
                     return new MemberImport(new MemberTables(transaction, fleet, fleets)).machines(bodies);
                 }));
-    }
-
-    public ImportResult fixes(FleetId id, List<FixBody> bodies) {
-        List<String> names = bodies.stream().map(FixBody::machine).toList();
-        return fleets.inTurn(
-                id,
-                () -> database.byKeys(transaction -> {
-                    FleetRow fleet = fleets.lock(transaction, id);
-                    return fix(transaction, fleet, names);
-                }));
-    }
-
-    private ImportResult fix(Transaction transaction, FleetRow fleet, List<String> names) {
-        Map<String, RegisteredMachine> places = new MemberTables(transaction, fleet, fleets).machines(names);
-        for (int i = 0; i < names.size(); i++) {
-            if (!places.containsKey(names.get(i))) {
-                throw new UnknownMachine("/%d/machine".formatted(i), names.get(i));
-            }
-        }
-        Collection<RegisteredMachine> found = places.values();
-        Integer[] machines =
-                found.stream().map(RegisteredMachine::number).sorted().toArray(Integer[]::new);
-        Integer[] units =
-                found.stream().map(RegisteredMachine::unit).distinct().sorted().toArray(Integer[]::new);
-        int created = transaction.rows(FIX, fleet.number(), machines).size();
-        transaction.write("update fleet set swept = 0 where fleet = $1", fleet.number());
-        transaction.write(FIX_DUE, fleet.number(), units, (int) fleet.clock());
-        return new ImportResult(names.size(), created, names.size() - created);
     }
 
     /// A machine that is not there has left already.

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// A fleet's own row, and its end.
 public final class FleetTables {
     private static final String CREATE = """
-            insert into fleet (id, definition, releases, started, clock) values ($1, $2, $3, $4, $4)
+            insert into fleet (id, definition, started, clock) values ($1, $2, $3, $3)
             on conflict (id) do nothing returning fleet""";
     /// Nodes first: reports are taken under the lock of their node's row, and leave nothing behind once it is gone.
     private static final List<String> TABLES = List.of(
@@ -29,7 +29,6 @@ public final class FleetTables {
             "inferred_group",
             "entitlement",
             "entitlement_renewal",
-            "ring_progress",
             "open_command",
             "live_fleet",
             "heartbeat",
@@ -70,7 +69,7 @@ public final class FleetTables {
     private FleetTables() {}
 
     /// What a fleet is made of, in the form in which it is stored.
-    public record Told(FleetId id, String definition, String releases, long started) {}
+    public record Told(FleetId id, String definition, long started) {}
 
     /// The fleet's number if it is new; a known one has to be the same.
     static Optional<Integer> create(Transaction transaction, Told told) {
@@ -94,8 +93,7 @@ public final class FleetTables {
     /// The fleet's number, or empty if the name is taken.
     public static Optional<Integer> createIfAbsent(Transaction transaction, Told told) {
         return transaction.first(
-                CREATE, row -> row.getInteger(0), told.id().value(), told.definition(), told.releases(), (int)
-                        told.started());
+                CREATE, row -> row.getInteger(0), told.id().value(), told.definition(), (int) told.started());
     }
 
     private static void requireSame(Told told, String known) {

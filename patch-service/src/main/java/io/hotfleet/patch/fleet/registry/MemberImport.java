@@ -90,19 +90,11 @@ record MemberImport(MemberTables tables) {
             throw new ProblemException(
                     ProblemType.MACHINE_REFUSED, pointer + refusal.where() + ": " + refusal.detail());
         });
-        if (fleet.live() && fleet.clock() == null && !spec.told().tells()) {
+        if (fleet.clock() == null && !spec.told().tells()) {
             throw new ProblemException(
                     ProblemType.MACHINE_REFUSED,
                     pointer
                             + "/kb: the installed update of a live machine is required: specify kb, installed, or \"kb\": \"unknown\"");
-        }
-        if (!fleet.live()
-                && body.cluster() != null
-                && !membership.cluster(body.cluster()).nodes().contains(body.machine())) {
-            throw new ProblemException(
-                    ProblemType.NOT_LIVE,
-                    "%s/cluster: cluster '%s' has no node '%s', and nodes can be added only in a live fleet."
-                            .formatted(pointer, body.cluster(), body.machine()));
         }
         membership.add(spec, body::fingerprint);
     }

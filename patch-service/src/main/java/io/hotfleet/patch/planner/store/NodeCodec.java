@@ -144,7 +144,7 @@ public final class NodeCodec {
             case "DEFERRALS" -> {
                 String[] parts = subject.split(" ", 4);
                 yield new Mark.Deferrals(
-                        ReportMeaning.stored(unless(NONE, parts[2]), null).code(),
+                        ReportMeaning.ofCode(unless(NONE, parts[2])).code(),
                         URLDecoder.decode(parts[3], StandardCharsets.UTF_8),
                         Long.parseLong(parts[0]),
                         at,

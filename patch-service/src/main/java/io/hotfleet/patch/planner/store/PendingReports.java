@@ -85,7 +85,7 @@ public final class PendingReports {
                     row.getString("cause") == null ? null : RestartCause.valueOf(row.getString("cause")),
                     null,
                     List.of(),
-                    ReportMeaning.stored(row.getString("code"), row.getString(7))));
+                    ReportMeaning.ofCode(row.getString("code"))));
         }
         return reports;
     }

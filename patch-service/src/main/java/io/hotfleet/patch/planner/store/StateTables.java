@@ -4,6 +4,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.planner.cluster.ClusterState;
+import io.hotfleet.planner.cluster.OutageLog;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Command.Action;
@@ -28,37 +29,25 @@ import java.util.function.ObjIntConsumer;
 /// Reads what reports change: units, nodes, clusters. Columns are read by place, rows by the thousand.
 public final class StateTables {
     private static final String UNIT_COLUMNS = """
-            select unit, at, due, rested_from, settled, command, command_at, command_machine, command_fix, command_kb,
-              command_hotpatch, command_restart, command_roles, command_reason, deferrals, command_others from unit where fleet = $1 and\s""";
+            select unit, at, due, rested_from, deferrals, command, command_at, command_machine, command_fix, command_kb,
+              command_hotpatch, command_restart, command_roles, command_reason, command_others from unit where fleet = $1 and\s""";
     private static final String UNITS = UNIT_COLUMNS + "unit = any($2)";
-    private static final String UNITS_DUE =
-            UNIT_COLUMNS + "unit > $5 and due < $2 and (ring = $3 or $3 < 0) order by unit limit $4";
-    private static final String UNITS_DUE_LIVE = """
-            select u.unit, u.at, u.due, u.rested_from, u.settled, u.command, u.command_at, u.command_machine, u.command_fix,
-              u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, u.deferrals, u.command_others
+    private static final String UNITS_DUE = """
+            select u.unit, u.at, u.due, u.rested_from, u.deferrals, u.command, u.command_at, u.command_machine, u.command_fix,
+              u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, u.command_others
             from (select unit, due from unit_due where fleet = $1 and due < $2 order by due, unit limit $3) d
               cross join lateral (select * from unit where fleet = $1 and unit = d.unit offset 0) u
             order by d.due, d.unit""";
-    private static final String UNITS_OPEN = UNIT_COLUMNS + "command > $2 order by command limit $3";
-    private static final String EARLIEST = """
-            select min(case when command is null then due else command_at end) from unit
-            where fleet = $1 and unit = any($2)""";
     private static final String NODES = """
             select machine, seq, kb, baseline, on_track, online, fix, failed_kb, failures, retry_at, restarts, hotpatches,
               down_seconds, vbs, hooks, patch_kib, retained_kib, can_uninstall, installed_at, marks, others,
                 can_uninstall_cumulative, changed_product
             from node where fleet = $1 and machine = any($2)""";
     private static final String NODES_LOCKED = NODES + " order by machine for no key update";
-    /// A log is outdated if an instance of an earlier version has changed the votes since.
     private static final String ALL_CLUSTERS = """
-            select unit, s.nodes, s.witness, up, votes, witness_votes, basis, basis_witness, changed, running,
-              voteless, witness_up, dynamic, pool, work, work_window, overruns,
-              case when outages_changed = changed and outages_up = up then outages end as outages,
-              lost_since, lost_minutes, losses, pool_losses, down_max, c.nodes as names, c.witness as witness_kind
-            from cluster_state s left join lateral (
-              select nodes, witness from cluster where fleet = s.fleet and unit = s.unit
-                and (outages_changed = changed and outages_up = up) is not true offset 0) c on true
-            where fleet = $1""";
+            select unit, nodes, witness, up, votes, witness_votes, basis, basis_witness, changed, running,
+              voteless, witness_up, dynamic, pool, work, work_window, overruns, outages
+            from cluster_state where fleet = $1""";
     private static final String CLUSTERS = ALL_CLUSTERS + " and unit = any($2)";
 
     private static final Fix[] FIXES = Fix.values();
@@ -77,29 +66,9 @@ public final class StateTables {
         return transaction.send(UNITS, fleet, numbers.toArray(Integer[]::new));
     }
 
-    /// Units with a greater number than `swept`, in order of number.
-    public Future<RowSet<Row>> unitsDue(long before, int ring, int limit, int swept) {
-        return transaction.send(UNITS_DUE, fleet, (int) before, ring, limit, swept);
-    }
-
-    /// Units of a live fleet, those that are due first before others.
+    /// Units that are due first before others.
     public Future<RowSet<Row>> unitsDue(long before, int limit) {
-        return transaction.send(UNITS_DUE_LIVE, fleet, (int) before, limit);
-    }
-
-    /// Units with open commands of a greater id, in order of id. Reads all units: for steps that are repeated.
-    public Future<RowSet<Row>> unitsOpen(long after, int limit) {
-        return transaction.send(UNITS_OPEN, fleet, after, limit);
-    }
-
-    /// The earliest minute in which one of the units is due or began its open command; NEVER if there is none.
-    public long earliest(Collection<Integer> units) {
-        Integer minute = transaction
-                .rows(EARLIEST, fleet, units.toArray(Integer[]::new))
-                .iterator()
-                .next()
-                .getInteger(0);
-        return minute == null ? Minutes.NEVER : minute;
+        return transaction.send(UNITS_DUE, fleet, (int) before, limit);
     }
 
     public Future<RowSet<Row>> nodes(Collection<Integer> machines) {
@@ -141,7 +110,6 @@ public final class StateTables {
                 due == null ? Minutes.NEVER : due,
                 row.getInteger(3),
                 row.getInteger(4),
-                row.getInteger(14),
                 row.getLong(5) == null ? null : command(row));
     }
 
@@ -200,6 +168,10 @@ public final class StateTables {
                 row.getBoolean(11),
                 new Quorum.Mode(row.getBoolean(12), row.getBoolean(13)));
         return new ClusterState(
-                quorum, OutageColumn.read(row, quorum), row.getInteger(14), row.getInteger(15), row.getInteger(16));
+                quorum,
+                OutageColumn.read(row.getString("outages"), OutageLog.class),
+                row.getInteger(14),
+                row.getInteger(15),
+                row.getInteger(16));
     }
 }

@@ -3,7 +3,6 @@ package io.hotfleet.patch.planner.store;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.planner.cluster.ClusterState;
-import io.hotfleet.planner.cluster.OutageFigures;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Command.Action;
 import io.hotfleet.planner.machine.Command.Contents;
@@ -26,13 +25,13 @@ import java.util.function.ToLongFunction;
 /// joins the new values leaves it to the planner how, who may compare each of them with each row of the fleet.
 public final class StateWriter {
     private static final String UNITS = """
-            insert into unit as u (fleet, unit, ring, at, due, rested_from, settled, command, command_at, command_machine,
+            insert into unit as u (fleet, unit, ring, at, due, rested_from, command, command_at, command_machine,
               command_fix, command_kb, command_hotpatch, command_restart, command_roles, command_reason, deferrals,
               command_others)
-            select $1, n.* from unnest($2::int[], $3::int[], $4::int[], $5::int[], $6::int[], $7::int[], $8::bigint[],
-              $9::int[], $10::int[], $11::bool[], $12::text[], $13::bool[], $14::bool[], $15::int[], $16::text[], $17::int[], $18::text[]) n
+            select $1, n.* from unnest($2::int[], $3::int[], $4::int[], $5::int[], $6::int[], $7::bigint[], $8::int[],
+              $9::int[], $10::bool[], $11::text[], $12::bool[], $13::bool[], $14::int[], $15::text[], $16::int[], $17::text[]) n
             on conflict (fleet, unit) do update set at = excluded.at, due = excluded.due,
-              rested_from = excluded.rested_from, settled = excluded.settled, command = excluded.command,
+              rested_from = excluded.rested_from, command = excluded.command,
               command_at = excluded.command_at, command_machine = excluded.command_machine,
               command_fix = excluded.command_fix, command_kb = excluded.command_kb,
               command_hotpatch = excluded.command_hotpatch, command_restart = excluded.command_restart,
@@ -54,24 +53,19 @@ public final class StateWriter {
                 can_uninstall_cumulative = excluded.can_uninstall_cumulative,
               reported = case when excluded.seq > o.seq then now() else o.reported end""";
 
-    /// The totals are part of the log. Their columns serve instances of earlier versions.
     private static final String CLUSTERS = """
             insert into cluster_state as c (fleet, unit, nodes, witness, up, votes, witness_votes, basis, basis_witness,
-              changed, running, lost_since, lost_minutes, losses, down_max, work, work_window, overruns, voteless,
-              witness_up, dynamic, pool, pool_losses, outages, outages_changed, outages_up)
+              changed, running, work, work_window, overruns, voteless, witness_up, dynamic, pool, outages)
             select $1, n.* from unnest($2::int[], $3::int[], $4::bool[], $5::bigint[], $6::bigint[], $7::bool[],
-              $8::bigint[], $9::bool[], $10::int[], $11::bool[], $12::int[], $13::int[], $14::int[], $15::int[],
-              $16::int[], $17::int[], $18::int[], $19::bigint[], $20::bool[], $21::bool[], $22::bool[], $23::int[],
-              $24::text[], $10::int[], $5::bigint[]) n
+              $8::bigint[], $9::bool[], $10::int[], $11::bool[], $12::int[], $13::int[], $14::int[], $15::bigint[],
+              $16::bool[], $17::bool[], $18::bool[], $19::text[]) n
             on conflict (fleet, unit) do update set nodes = excluded.nodes, witness = excluded.witness,
               up = excluded.up, votes = excluded.votes,
               witness_votes = excluded.witness_votes, basis = excluded.basis, basis_witness = excluded.basis_witness,
-              changed = excluded.changed, running = excluded.running, lost_since = excluded.lost_since,
-              lost_minutes = excluded.lost_minutes, losses = excluded.losses, down_max = excluded.down_max,
+              changed = excluded.changed, running = excluded.running,
               work = excluded.work, work_window = excluded.work_window, overruns = excluded.overruns,
               voteless = excluded.voteless, witness_up = excluded.witness_up, dynamic = excluded.dynamic,
-              pool = excluded.pool, pool_losses = excluded.pool_losses, outages = excluded.outages,
-              outages_changed = excluded.outages_changed, outages_up = excluded.outages_up""";
+              pool = excluded.pool, outages = excluded.outages""";
     private static final String UNHOLD = "delete from unit_hold where fleet = $1 and unit = any($2)";
     private static final String HOLD = """
             insert into unit_hold (fleet, unit, since, reason, code, message) select $1, n.unit, $3, n.reason, n.code, n.message
@@ -99,7 +93,6 @@ public final class StateWriter {
                 c.ints(s -> s.state().at()),
                 c.of(s -> due(s.state()), Integer[]::new),
                 c.ints(s -> s.state().restedFrom()),
-                c.ints(s -> s.state().settled()),
                 c.of(s -> open(s, Command::id), Long[]::new),
                 c.of(s -> open(s, o -> (int) o.at()), Integer[]::new),
                 c.of(s -> open(s, Command::machine), Integer[]::new),
@@ -160,8 +153,6 @@ public final class StateWriter {
             return;
         }
         Columns<Map.Entry<Integer, ClusterState>> c = new Columns<>(List.copyOf(all.entrySet()));
-        Columns<OutageFigures> totals = new Columns<>(
-                all.values().stream().map(one -> one.outages().figures()).toList());
         transaction.write(
                 CLUSTERS,
                 fleet,
@@ -175,10 +166,6 @@ public final class StateWriter {
                 c.of(e -> e.getValue().quorum().basisWitness(), Boolean[]::new),
                 c.ints(e -> e.getValue().quorum().since()),
                 c.of(e -> e.getValue().quorum().running(), Boolean[]::new),
-                totals.ints(one -> one.serves() ? OutageColumn.SERVING : one.stoppedSince()),
-                totals.ints(OutageFigures::endedMinutes),
-                totals.ints(OutageFigures::quorumLosses),
-                totals.ints(OutageFigures::mostDown),
                 figure(c, ClusterState::work),
                 figure(c, ClusterState::workWindow),
                 figure(c, ClusterState::overruns),
@@ -186,7 +173,6 @@ public final class StateWriter {
                 c.of(e -> e.getValue().quorum().witnessUp(), Boolean[]::new),
                 c.of(e -> e.getValue().quorum().mode().dynamic(), Boolean[]::new),
                 c.of(e -> e.getValue().quorum().mode().pool(), Boolean[]::new),
-                totals.ints(OutageFigures::poolLosses),
                 c.of(e -> OutageColumn.write(e.getValue().outages()), String[]::new));
     }
 

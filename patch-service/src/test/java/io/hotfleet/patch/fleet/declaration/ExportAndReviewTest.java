@@ -530,7 +530,6 @@ class ExportAndReviewTest {
         public Optional<Registry.Registered> find(FleetId id) {
             return Optional.ofNullable(fleet)
                     .map(_ -> new Registry.Registered(
-                            true,
                             false,
                             new Registry.Definition(
                                     1,

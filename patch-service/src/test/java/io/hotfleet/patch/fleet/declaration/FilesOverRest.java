@@ -48,7 +48,6 @@ record FilesOverRest(FleetId id, ObjectMapper json) implements Registry {
         return Optional.of(path())
                 .filter(_ -> Api.call("GET", path(), null).status() == 200)
                 .map(_ -> new Registry.Registered(
-                        true,
                         false,
                         new Registry.Definition(
                                 1,

@@ -11,8 +11,8 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.patch.compatibility.StatedPolicy;
 import io.hotfleet.patch.fleet.body.FleetBody;
+import io.hotfleet.patch.fleet.edit.StatedPolicy;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.ProblemException;
@@ -20,14 +20,12 @@ import io.hotfleet.rest.StrictJson;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,20 +36,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PolicyRoundTripTest {
     private static final JsonMapper JSON =
             JsonMapper.builder().findAndAddModules().build();
-    private static final Path RELEASED_API = Path.of("../testing/releases/93de7b31/openapi/patch-service.json");
+    private static final List<String> KEPT_IF_OMITTED =
+            List.of("pilotRoles", "hotpatchSchedule", "tables", "extraWindows");
     private static final String PILOTS = """
             {"pilotRoles": "declared", "hotpatchSchedule": "mon-fri 18:00-23:00", "tables": {"leaveOut": ["auto"]},
              "rings": [{"name": "test", "machines": ["a"]}, {"name": "early", "sharePercent": 20, "pilot": false},
                        {"name": "broad", "sharePercent": 100}]}""";
 
-    private static JsonNode releasedSchemas;
-
     private final ExportAndReviewTest.Live live = new ExportAndReviewTest.Live();
-
-    @BeforeAll
-    static void readTheRelease() throws IOException {
-        releasedSchemas = JSON.readTree(RELEASED_API.toFile()).at("/components/schemas");
-    }
 
     static LongStream seeds() {
         return LongStream.range(0, Long.getLong("hotfleet.export.seeds", 100));
@@ -59,7 +51,7 @@ class PolicyRoundTripTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void acceptedPolicySurvivesAFileAndAnOlderClient(long seed) {
+    void acceptedPolicySurvivesAFileAndARequestWithOmissions(long seed) {
         Policy policy = randomLivePolicy(seed);
         String file = new FleetExport(live.fleet, live.facts).text();
 
@@ -75,8 +67,8 @@ class PolicyRoundTripTest {
         }
         // The live fleet keeps what a file omits, so only a new fleet shows that the file is complete.
         assertThat(meaning(checked)).as(file).isEqualTo(meaning(policy));
-        assertThat(stated(asReleased(policy)).replacing(policy))
-                .as("written back by a client of 0.4.0")
+        assertThat(stated(withOmissions(policy)).replacing(policy))
+                .as("written back with omissions")
                 .isEqualTo(policy);
     }
 
@@ -95,9 +87,9 @@ class PolicyRoundTripTest {
     }
 
     @Test
-    void ringKeepsItsNewerFieldsWhenAnOlderClientRenamesItAndAddsAnother() throws IOException {
+    void ringKeepsOmittedFieldsWhenARequestRenamesItAndAddsAnother() throws IOException {
         Policy policy = JSON.readValue(PILOTS, Policy.class);
-        ObjectNode sent = asReleased(policy);
+        ObjectNode sent = withOmissions(policy);
         sent.withObject("/rings/1").put("name", "second");
         sent.withArray("rings").insertObject(2).put("name", "third").put("sharePercent", 50);
 
@@ -107,16 +99,16 @@ class PolicyRoundTripTest {
     }
 
     @Test
-    void nullRemovesANewerField() throws IOException {
+    void nullRemovesWhatAnOmissionKeeps() throws IOException {
         Policy policy = JSON.readValue(PILOTS, Policy.class);
-        ObjectNode sent = asReleased(policy)
+        ObjectNode sent = withOmissions(policy)
                 .putNull("pilotRoles")
                 .putNull("hotpatchSchedule")
                 .putNull("tables");
         sent.withObject("/rings/1").putNull("pilot");
 
         assertThat(stated(sent).replacing(policy))
-                .isEqualTo(stated(asReleased(policy)).policy());
+                .isEqualTo(stated(withOmissions(policy)).policy());
     }
 
     private Policy randomLivePolicy(long seed) {
@@ -164,14 +156,10 @@ class PolicyRoundTripTest {
         return json;
     }
 
-    /// What a client with the released types writes back.
-    private static ObjectNode asReleased(Policy policy) {
+    private static ObjectNode withOmissions(Policy policy) {
         ObjectNode json = JSON.valueToTree(policy);
-        JsonNode fields = releasedSchemas.at("/Policy/properties");
-        String ringType = fields.at("/rings/items/$ref").asText().replaceAll(".*/", "");
-        JsonNode ringFields = releasedSchemas.path(ringType).path("properties");
-        json.properties().removeIf(field -> !fields.has(field.getKey()));
-        json.path("rings").forEach(ring -> ring.properties().removeIf(field -> !ringFields.has(field.getKey())));
+        json.remove(KEPT_IF_OMITTED);
+        json.path("rings").forEach(ring -> ((ObjectNode) ring).remove("pilot"));
         return json;
     }
 

@@ -184,7 +184,7 @@ class TablesAloneTest {
     }
 
     @Test
-    void anOlderClientLosesNothingByWritingBackWhatItRead() {
+    void aClientLosesNothingByWritingBackWhatItRead() {
         apply(
                 false,
                 FLEET_FILE
@@ -192,10 +192,7 @@ class TablesAloneTest {
         for (String text : List.of("late", "sat, sun 22:00 3h55m", "third wed 20:00-23:00", "sat 22:00-04:00")) {
             String window = path + "/machines/tst/window";
             JsonNode stored = Api.put(window, Window.parse(text).asText()).ok();
-            int status = Api.put(window, stored.<ObjectNode>deepCopy().remove(List.of("schedule", "name")))
-                    .status();
 
-            assertThat(status).as(text).isEqualTo(text.startsWith("third") ? 400 : 200);
             assertThat(Api.get(window))
                     .isEqualTo(stored)
                     .isEqualTo(Api.put(window, stored).ok());

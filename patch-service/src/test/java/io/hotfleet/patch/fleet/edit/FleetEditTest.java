@@ -110,14 +110,10 @@ class FleetEditTest {
 
     @Test
     void whatCannotBeChangedIsRefused() {
-        Api.put("fleets/" + fleet + "-r", "{\"strategy\": \"HOTPATCH\", \"from\": \"2025-01\", \"to\": \"2025-12\"}")
-                .ok();
-
         assertThat(put("/policy", "{\"coordination\": \"none\"}", null).statusCode())
                 .isEqualTo(409);
         assertThat(put("/policy", "{\"clusterSoakMinutes\": -1}", null).statusCode())
                 .isEqualTo(400);
-        assertThat(put("-r/policy", SOAK, null).statusCode()).isEqualTo(409);
         assertThat(put("/clusters/x/window", SUNDAY, null).statusCode()).isEqualTo(404);
         assertThat(put("x/policy", SOAK, null).statusCode()).isEqualTo(404);
     }

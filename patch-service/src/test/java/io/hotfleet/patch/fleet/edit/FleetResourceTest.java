@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @QuarkusTest
 class FleetResourceTest {
-    private static final String YEAR = "{\"strategy\": \"HOTPATCH\", \"from\": \"2025-01\", \"to\": \"2025-12\"}";
+    private static final String FLEET =
+            "{\"strategy\": \"HOTPATCH\", \"clock\": {\"at\": \"2025-01-01T00:00:00Z\", \"factor\": 0}}";
     private static final String A = "[{\"machine\": \"a\", \"product\": \"windows-server-2025\", \"eligible\": true}]";
 
     @Test
@@ -42,26 +43,23 @@ class FleetResourceTest {
     @Test
     void takesOneItemALineToo() {
         String node = "{\"machine\": \"%s\", \"product\": \"windows-server-2025\", \"cluster\": \"c\"}";
-        Api.put("fleets/lines", YEAR).ok();
+        Api.put("fleets/lines", FLEET).ok();
 
         JsonNode clusters = Api.lines(
                         "PUT", "fleets/lines/clusters", "{\"cluster\": \"c\", \"nodes\": [\"c-1\", \"c-2\"]}")
                 .ok();
         JsonNode machines = Api.lines("PUT", "fleets/lines/machines", node.formatted("c-1"), node.formatted("c-2"))
                 .ok();
-        JsonNode fixes =
-                Api.lines("PUT", "fleets/lines/fixes", "{\"machine\": \"c-2\"}").ok();
         Answer broken = Api.lines("PUT", "fleets/lines/machines", node.formatted("c-1"), "{\"machine\": ");
 
         assertThat(clusters.get("created").asInt()).isEqualTo(1);
         assertThat(machines.get("created").asInt()).isEqualTo(2);
-        assertThat(fixes.get("created").asInt()).isEqualTo(1);
         assertThat(broken.status()).isEqualTo(400);
     }
 
     @Test
     void listsMachinesInTheFormOfTheGoldenBody() throws IOException {
-        Api.put("fleets/listed", YEAR).ok();
+        Api.put("fleets/listed", FLEET).ok();
         Api.put("fleets/listed/machines", A).ok();
 
         JsonNode page = Api.get("fleets/listed/machines?limit=1");
@@ -78,10 +76,10 @@ class FleetResourceTest {
 
     @Test
     void anotherBodyUnderTheSameNameIsAConflict() {
-        Api.put("fleets/conflict", YEAR).ok();
+        Api.put("fleets/conflict", FLEET).ok();
         Api.put("fleets/conflict/machines", A).ok();
 
-        Answer fleet = Api.put("fleets/conflict", YEAR.replace("2025-12", "2025-11"));
+        Answer fleet = Api.put("fleets/conflict", FLEET.replace("2025-01", "2025-02"));
         Answer machine = Api.put("fleets/conflict/machines", A.replace("true", "false"));
 
         assertThat(fleet.status()).isEqualTo(409);
@@ -92,7 +90,7 @@ class FleetResourceTest {
     /// licensing-service and node-simulator could not have a fleet of that name.
     @Test
     void aNameOutsideTheCommonRuleIsRefusedInEveryCall() {
-        Answer made = Api.put("fleets/two%20words", YEAR);
+        Answer made = Api.put("fleets/two%20words", FLEET);
         Answer shown = Api.call("GET", "fleets/two%20words", null);
 
         assertThat(made.status()).isEqualTo(400);
@@ -102,7 +100,7 @@ class FleetResourceTest {
 
     @Test
     void aRemovedFleetIsGoneAndMayBeMadeAnew() {
-        Api.put("fleets/removed", YEAR).ok();
+        Api.put("fleets/removed", FLEET).ok();
         Api.put("fleets/removed/machines", A).ok();
 
         Answer first = Api.call("DELETE", "fleets/removed", null);
@@ -111,14 +109,13 @@ class FleetResourceTest {
         assertThat(first.status()).isEqualTo(204);
         assertThat(again.status()).isEqualTo(204);
         assertThat(Api.call("GET", "fleets/removed/summary", null).status()).isEqualTo(404);
-        Api.put("fleets/removed", YEAR.replace("HOTPATCH", "CUMULATIVE")).ok();
+        Api.put("fleets/removed", FLEET.replace("HOTPATCH", "CUMULATIVE")).ok();
     }
 
     static Stream<Arguments> refusals() {
         return Stream.of(
-                argumentSet("half a period", "", "{\"from\": \"2025-01\"}", 400, "/strategy"),
-                argumentSet("a period that ends first", "", YEAR.replace("2025-12", "2024-12"), 400, "/to"),
-                argumentSet("an unknown strategy", "", YEAR.replace("HOTPATCH", "HOPE"), 400, "HOPE"),
+                argumentSet("a period", "", "{\"from\": \"2025-01\"}", 400, "/from"),
+                argumentSet("an unknown strategy", "", FLEET.replace("HOTPATCH", "HOPE"), 400, "HOPE"),
                 argumentSet("rings that shrink", "", rings("50", "20"), 400, "/policy/rings/1/sharePercent"),
                 argumentSet("rings that leave some out", "", rings("5", "50"), 400, "/policy/rings"),
                 argumentSet("an item that is none", "/machines", "[1]", 400, "/0: must be a JSON object"),
@@ -143,8 +140,7 @@ class FleetResourceTest {
                         "/clusters",
                         "[{\"cluster\": \"c\", \"witness\": \"moon\", \"nodes\": [\"n\"]}]",
                         400,
-                        "/0/witness"),
-                argumentSet("a fix of nobody", "/fixes", "[{\"machine\": \"nobody\"}]", 422, "nobody"));
+                        "/0/witness"));
     }
 
     static Stream<Arguments> impossibleWindows() {
@@ -166,11 +162,11 @@ class FleetResourceTest {
     static Stream<Arguments> misspelt() {
         return Stream.of(
                 argumentSet(
-                        "a period that is misspelt",
+                        "a clock that is misspelt",
                         "",
-                        YEAR.replace("\"from\"", "\"form\"").replace("\"to\"", "\"till\""),
+                        FLEET.replace("clock", "klock"),
                         400,
-                        "/form: is not a known field; expected one of assumptions, clock, from, "),
+                        "/klock: is not a known field; expected one of assumptions, clock, "),
                 argumentSet(
                         "a ring's share that is misspelt",
                         "",
@@ -194,21 +190,14 @@ class FleetResourceTest {
                         "/clusters",
                         "[{\"cluster\": \"c\", \"wittness\": \"cloud\", \"nodes\": [\"n\"]}]",
                         400,
-                        "/0/wittness"),
-                argumentSet("a fix with more than a name", "/fixes", "[{\"machine\": \"a\", \"at\": 1}]", 400, "/0/at"),
-                argumentSet(
-                        "an entitlement with more than a list",
-                        "/entitlements",
-                        "{\"jws\": \"a\", \"x\": 1}",
-                        400,
-                        "/x"));
+                        "/0/wittness"));
     }
 
     @ParameterizedTest
     @MethodSource({"refusals", "impossibleWindows", "misspelt"})
     void refusesWhatIsWrongAndSaysWhere(String path, String body, int status, String told) {
         if (!path.isEmpty()) {
-            Api.put("fleets/refusing", YEAR).ok();
+            Api.put("fleets/refusing", FLEET).ok();
         }
 
         Answer answer = Api.put("fleets/refusing" + path, body);
@@ -236,7 +225,7 @@ class FleetResourceTest {
 
     @Test
     void allThatIsWrongInABatchIsToldAtOnce() {
-        Api.put("fleets/refusing", YEAR).ok();
+        Api.put("fleets/refusing", FLEET).ok();
 
         Answer answer = Api.put("fleets/refusing/machines", """
                 [{"machine": "", "product": "p"},
@@ -248,9 +237,9 @@ class FleetResourceTest {
     }
 
     private static String rings(String first, String second) {
-        return YEAR.replace(
-                "}",
-                ", \"policy\": {\"rings\": [{\"sharePercent\": %s}, {\"sharePercent\": %s}]}}"
+        return FLEET.replace(
+                "}}",
+                "}, \"policy\": {\"rings\": [{\"sharePercent\": %s}, {\"sharePercent\": %s}]}}"
                         .formatted(first, second));
     }
 

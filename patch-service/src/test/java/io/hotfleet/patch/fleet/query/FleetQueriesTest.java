@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.testing.Api;
-import io.hotfleet.patch.testing.Signer;
+import io.hotfleet.patch.testing.Seeds;
 import io.quarkus.test.junit.QuarkusTest;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,8 +14,6 @@ import org.junit.jupiter.api.Test;
 /// What was entered can be read.
 @QuarkusTest
 class FleetQueriesTest {
-    private static final String REHEARSAL =
-            "{\"strategy\": \"CUMULATIVE\", \"from\": \"2025-01\", \"to\": \"2025-12\"}";
     private static final String LIVE = """
             {"clock": {"at": "2025-04-01T00:00:00Z", "factor": 0}, "policy": {"clusterSoakMinutes": 30}}""";
     private static final String CLUSTERS = """
@@ -32,7 +29,7 @@ class FleetQueriesTest {
 
     @BeforeEach
     void enterTwoFleets() {
-        Api.put("fleets/read-a", REHEARSAL).ok();
+        Api.put("fleets/read-a", LIVE).ok();
         Api.put("fleets/read-b", LIVE).ok();
         Api.put("fleets/read-b/clusters", CLUSTERS).ok();
         Api.put("fleets/read-b/machines", MACHINES).ok();
@@ -45,17 +42,6 @@ class FleetQueriesTest {
 
         assertThat(first.get("items").get(0).get("fleet").asText()).isEqualTo("read-a");
         assertThat(second.get("items").get(0).get("fleet").asText()).isEqualTo("read-b");
-    }
-
-    @Test
-    void aRehearsalTellsItsPeriodAndItsTime() {
-        JsonNode fleet = Api.get("fleets/read-a");
-
-        assertThat(fleet.get("live").asBoolean()).isFalse();
-        assertThat(fleet.get("strategy").asText()).isEqualTo("CUMULATIVE");
-        assertThat(fleet.get("to").asText()).isEqualTo("2025-12");
-        assertThat(fleet.get("at").asText()).isEqualTo("2025-01-01T00:00:00Z");
-        assertThat(fleet.at("/definition/policy/outOfBand").asText()).isEqualTo("hotpatch-only");
     }
 
     @Test
@@ -101,9 +87,9 @@ class FleetQueriesTest {
 
     @Test
     void entitlementsAreListedByMachine() {
-        Api.put("fleets/read-b/entitlements", Map.of("jws", Signer.sign("""
+        Seeds.entitle("read-b", """
                 {"iss": "hotfleet-licensing", "fleet": "read-b", "validUntil": "2030-01-01T00:00:00Z", "entitlements": [
-                  {"machine": "web", "hotpatch": false, "gates": ["VBS"], "from": "2025-01-01T00:00:00Z"}]}"""))).ok();
+                  {"machine": "web", "hotpatch": false, "gates": ["VBS"], "from": "2025-01-01T00:00:00Z"}]}""");
 
         JsonNode page = Api.get("fleets/read-b/entitlements?after=d-1");
 

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MachineTrackTest {
     @BeforeEach
     void aFleetInNovember() {
-        Api.put("fleets/tracks", "{\"strategy\": \"HOTPATCH\", \"from\": \"2025-11\", \"to\": \"2025-12\"}")
+        Api.put(
+                        "fleets/tracks",
+                        "{\"strategy\": \"HOTPATCH\", \"clock\": {\"at\": \"2025-11-01T00:00:00Z\", \"factor\": 0}}")
                 .ok();
         Api.put("fleets/tracks/machines", """
                 [{"machine": "kept", "product": "windows-server-2025", "kb": "KB5070893"},

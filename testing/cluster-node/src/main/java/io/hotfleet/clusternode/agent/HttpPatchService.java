@@ -29,7 +29,6 @@ public final class HttpPatchService implements PatchService, AutoCloseable {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
-    private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final int UNPROCESSABLE = 422;
     private static final String UNKNOWN = "urn:hotfleet:problem:unknown-machine";
@@ -125,10 +124,6 @@ public final class HttpPatchService implements PatchService, AutoCloseable {
     @Override
     public void report(UpdateReport report) {
         HttpResponse<byte[]> answer = send("POST", "reports", List.of(report));
-        // patch-service 0.2 and earlier reject the field
-        if (report.cause() != null && answer.statusCode() == BAD_REQUEST) {
-            answer = send("POST", "reports", List.of(report.withoutCause()));
-        }
         // A crash on an update that the catalogue lacks must not keep the node from its commands.
         if (report.cause() != null && answer.statusCode() == UNPROCESSABLE) {
             Log.warnf("patch-service rejected the restart report of %s, which is dropped", report.machine());

@@ -26,43 +26,43 @@ class UpdateCommandTest {
 
     @Test
     void readsACommand() throws IOException {
-        JsonNode body = golden("step-response.json").get("commands").get(0);
+        JsonNode body = golden("changes.json").get("items").get(0);
 
         UpdateCommand command = JSON.treeToValue(body, UpdateCommand.class);
 
         assertThat(command)
                 .isEqualTo(new UpdateCommand(
-                        18,
-                        "sql-ag-01-1",
-                        Instant.parse("2025-01-18T21:00:00Z"),
+                        17,
+                        "web-001",
+                        Instant.parse("2025-02-11T18:00:00Z"),
                         UpdateCommand.Action.INSTALL,
-                        "KB5050009",
-                        "CUMULATIVE",
-                        null,
-                        true,
-                        "BASELINE",
+                        "KB5052105",
+                        "HOTPATCH",
+                        "sha256:" + "9f".repeat(32),
+                        false,
+                        "HOTPATCH",
                         List.of(),
-                        1));
-        assertThat(command.hotpatches()).isFalse();
+                        0));
+        assertThat(command.hotpatches()).isTrue();
     }
 
     @Test
     void writesAReport() throws IOException {
-        JsonNode golden = golden("step-request.json").get("reports").get(0);
+        JsonNode golden = golden("live-reports.json").get(1);
         UpdateReport report = new UpdateReport(
                 "web-001",
-                1,
-                Instant.parse("2025-01-14T18:34:00Z"),
+                4,
+                Instant.parse("2025-02-11T18:05:00Z"),
                 17L,
-                "KB5050009",
-                Outcome.RESTARTED,
+                "KB5052105",
+                Outcome.INSTALLED,
                 null,
-                1483,
-                480,
+                118,
+                0,
                 "running",
-                0,
-                0,
-                0,
+                11,
+                268,
+                2,
                 null,
                 List.of());
 
@@ -70,7 +70,6 @@ class UpdateCommandTest {
 
         List<String> wanted = new ArrayList<>();
         golden.fieldNames().forEachRemaining(wanted::add);
-        wanted.removeAll(List.of("state", "drainSeconds"));
         assertThat(written.fieldNames()).toIterable().containsExactlyInAnyOrderElementsOf(wanted);
         wanted.forEach(field -> assertThat(written.get(field)).as(field).isEqualTo(golden.get(field)));
     }

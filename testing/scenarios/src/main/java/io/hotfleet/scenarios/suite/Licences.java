@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.scenarios.kubernetes.ServiceApi;
 import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.process.Activity;
+import io.hotfleet.stack.process.ProgressWait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -31,13 +33,12 @@ public record Licences(ServiceApi licensing, LiveFleet fleet) {
         licensing.put(fleet.path("/machines"), machines);
     }
 
-    /// Gives patch-service the machines' signed entitlements for 2025.
+    /// Waits until patch-service has the machines' entitlements. A day of this clock covers 2025, and so do they.
     public void entitle(List<? extends Map<String, ?>> machines) {
-        define(Map.of("at", "2024-12-31T00:00:00Z", "until", "2026-03-02T00:00:00Z"), machines);
-        JsonNode signed = licensing.post(fleet.path("/entitlements"), Map.of("page", Map.of("limit", 1_000)));
-        fleet.patch()
-                .put(
-                        fleet.path("/entitlements"),
-                        Map.of("jws", signed.path("jws").asText()));
+        define(Map.of("clock", Map.of("at", "2024-12-01T00:00:00Z", "factor", 500)), machines);
+        new ProgressWait("the entitlements", Activity.UNSEEN).until(() -> {
+            JsonNode renewal = fleet.patch().get(fleet.path("/entitlements/renewal"));
+            return renewal.path("missing").asInt() + renewal.path("expired").asInt() == 0;
+        });
     }
 }

@@ -148,7 +148,6 @@ public final class YearScenario {
         }
     }
 
-    /// licensing-service signs what its gates say of the nodes; patch-service gets it as it is.
     private void entitle(LiveFleet fleet, PodCluster cluster) {
         JsonNode facts = Licences.facts();
         new Licences(suite.api(Service.LICENSING), fleet)

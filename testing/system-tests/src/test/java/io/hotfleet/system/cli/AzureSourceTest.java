@@ -5,14 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.azure.ArmDouble;
 import io.hotfleet.azure.SubscriptionDouble;
-import io.hotfleet.stack.Home;
-import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.ServiceClient;
-import io.hotfleet.stack.supervisor.Loan;
-import io.hotfleet.stack.supervisor.SupervisorClient;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.ExtraService;
 import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
@@ -63,30 +58,6 @@ class AzureSourceTest {
                 && !facts(licensing, "goes").has("arc"));
         assertThat(facts(licensing, "stays").path("arc").asText()).isEqualTo("connected");
         assertThat(facts(licensing, "comes")).isEqualTo(facts(licensing, "stays"));
-        nodeSimulatorStillRefreshesIfItHasTheSettings(licensing);
-    }
-
-    /// As in a deployment that followed the manual of 6561f71d.
-    private void nodeSimulatorStillRefreshesIfItHasTheSettings(ServiceClient licensing) throws IOException {
-        String machine = "/api/v1/fleets/earlier/machines/stays";
-        try (Loan loan = SupervisorClient.find(new Home(CLI.home(), Cli.ROOT))
-                .orElseThrow()
-                .lend(Service.SIMULATOR)) {
-            Map<String, String> settings = new HashMap<>(loan.settings());
-            settings.putAll(azure.environment());
-            settings.put("HOTFLEET_AZURE_SOURCES", "earlier=" + ArmDouble.SUBSCRIPTION);
-            settings.put("HOTFLEET_AZURE_REFRESH_EVERY", "1s");
-            try (ExtraService simulator = ExtraService.start("node-simulator", "QUARKUS_HTTP_PORT", settings)) {
-                OwnStack.await(
-                        () -> licensing.answers(machine) || !simulator.process().isAlive());
-
-                assertThat(simulator.log()).content().contains("hotfleet.azure.sources is deprecated");
-                assertThat(ServiceClient.json(licensing.send(
-                                        licensing.request(machine).build()))
-                                .path("facts"))
-                        .isEqualTo(facts(licensing, "stays"));
-            }
-        }
     }
 
     private static JsonNode facts(ServiceClient licensing, String machine) {

@@ -33,7 +33,7 @@ class NetworkTest {
               securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
               containers:
                 - name: reach
-                  image: hotfleet/bootstrap:0.8.0
+                  image: hotfleet/bootstrap:0.9.0
                   imagePullPolicy: Never
                   command: [/opt/java/bin/java, -cp, /app/bootstrap.jar, io.hotfleet.images.bootstrap.Reach, %s]
                   readinessProbe: {tcpSocket: {port: 1}}

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.Cookie;
+import io.hotfleet.stack.process.Activity;
+import io.hotfleet.stack.process.ProgressWait;
 import io.hotfleet.system.stack.ExtraService;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.SharedStack;
@@ -70,11 +72,10 @@ class PodInBrowserTest {
                     [{"cluster": "sql", "nodes": ["sql-0"]}]""");
             fleet.put("patch-service", "/machines", """
                     [{"machine": "sql-0", "cluster": "sql", "product": "windows-server-2025", "kb": "KB5062553"}]""");
-            String signed = fleet.send("licensing-service", "POST", "/entitlements", "{\"machines\": [\"sql-0\"]}");
-            fleet.put(
-                    "patch-service",
-                    "/entitlements",
-                    "{\"jws\": %s}".formatted(Json.parse(signed).get("jws")));
+            new ProgressWait("the entitlement", Activity.UNSEEN)
+                    .until(() -> Json.parse(fleet.send("patch-service", "GET", "/machines/sql-0", ""))
+                            .path("hotpatch")
+                            .asBoolean());
             fleet.put("patch-service", "/clock", "{\"factor\": 1}");
         }
     }

@@ -37,15 +37,11 @@ final class ModuleSettings {
     private static final Pattern ASSIGNED = Pattern.compile("(?m)^(hotfleet\\.[a-z.-]+)=(.*)$");
     private static final Pattern REFERENCED = Pattern.compile("\\$\\{(hotfleet\\.[a-z.-]+):([^}]*)}");
     private static final Pattern DESCRIBED = Pattern.compile("(?m)^# (hotfleet\\.[a-z.-]+): (.+)$");
-    private static final Pattern RENAMED = Pattern.compile("\"([a-z.-]+)\",\\s+\"(hotfleet\\.[a-z.-]+)\"");
 
     /// The default of each setting; empty if it has none.
     final SortedMap<String, String> defaults = new TreeMap<>();
 
     final Map<String, String> descriptions = new HashMap<>();
-
-    /// The current name of each deprecated name.
-    final SortedMap<String, String> replacements = new TreeMap<>();
 
     private final List<Path> files = new ArrayList<>();
 
@@ -81,9 +77,6 @@ final class ModuleSettings {
 
     private void readJava(Path file) throws IOException {
         String text = Files.readString(file);
-        if (text.contains("extends DeprecatedSettings")) {
-            matches(RENAMED, text).forEach(names -> replacements.put(names.group(2), names.group(1)));
-        }
         if (text.contains("@ConfigMapping(")) {
             JavaSource source = JavaSource.parse(file);
             String prefix =

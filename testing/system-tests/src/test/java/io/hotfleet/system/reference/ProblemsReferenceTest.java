@@ -32,7 +32,7 @@ class ProblemsReferenceTest {
                         | `type` | `urn:hotfleet:problem:` followed by a name from the table below, or `about:blank` for any other HTTP error. Programs should test this field. |
                         | `status` | The HTTP status code. |
                         | `title`, `detail` | A summary of the type, and the explanation of this occurrence. Their wording can change between versions. |
-                        | `errors` | The invalid values. Each has a `detail`, and either a `pointer` into the body (`/name` for a form field) or the name of a query or path `parameter`. For a parameter, `pointer` repeats the name; this is deprecated. |
+                        | `errors` | The invalid values. Each has a `detail`, and either a `pointer` into the body (`/name` for a form field) or the name of a query or path `parameter`. |
 
                         ## Types
                         """)

@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,18 +24,9 @@ class SettingsReferenceTest {
     private static final Pattern LAUNCHER_VARIABLE = Pattern.compile("(?m)^# (HOTFLEET_\\w+): (.+)$");
 
     @ParameterizedTest
-    @ValueSource(strings = {"console", "licensing-service", "node-simulator", "patch-service"})
+    @ValueSource(strings = {"console", "licensing-service", "node-simulator", "patch-service", "testing/cluster-node"})
     void pageOfServiceIsUpToDate(String module) throws IOException {
-        requireUpToDate(module, new ModuleSettings(module));
-    }
-
-    /// `DeprecatedNodeSettings` renames a whole prefix, so it has no table of names to read.
-    @Test
-    void pageOfClusterNodeIsUpToDate() throws IOException {
-        ModuleSettings settings = new ModuleSettings("testing/cluster-node");
-        settings.replacements.put("hotfleet.host.*", "hotfleet.node.*");
-        settings.replacements.put("hotfleet.host.notebook", "hotfleet.node.state-file");
-        requireUpToDate("cluster-node", settings);
+        requireUpToDate(module.replace("testing/", ""), new ModuleSettings(module));
     }
 
     @Test
@@ -90,14 +80,6 @@ class SettingsReferenceTest {
                         Lists are separated by commas. A default of `${name:value}` is the value of `name`, or `value` if that is not set.
                         """)
                 .table(List.of("Setting", "Environment variable", "Default", "Description"), rows);
-        if (!settings.replacements.isEmpty()) {
-            page.add("## Deprecated names")
-                    .add("These names still work, as properties and as environment variables. If both names are set,"
-                            + " the current one takes precedence.")
-                    .add(settings.replacements.entrySet().stream()
-                            .map(names -> "- %s: use %s".formatted(code(names.getKey()), code(names.getValue())))
-                            .collect(Collectors.joining("\n")));
-        }
         page.requireUpToDate();
     }
 }

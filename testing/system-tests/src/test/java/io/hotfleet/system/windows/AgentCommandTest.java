@@ -180,12 +180,12 @@ class AgentCommandTest {
     }
 
     @Test
-    void aFixIsARestartAfterWhichVbsIsTold() throws IOException {
+    void afterARequestedRestartVbsIsTold() throws IOException {
         Server server = fleet.enter(HOTPATCH, "{\"ifRestartNeeded\": \"hold\"}", "web-1");
         server.change(windows -> windows.put("vbs", 1));
         server.set("after", "restart", "$Fake.vbs = 2");
         server.install("").succeeded();
-        fleet.patch("PUT", "/fixes", "[{\"machine\": \"web-1\"}]");
+        fleet.patch("PUT", "/requests/vbs", "{\"action\": \"RESTART\", \"targets\": [\"web-1\"]}");
         fleet.awaitCommand("web-1");
 
         cycle(server);

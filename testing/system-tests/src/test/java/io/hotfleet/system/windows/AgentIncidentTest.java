@@ -125,17 +125,6 @@ class AgentIncidentTest {
         assertThat(sentAfter("")).containsExactly("ONLINE present; build 26100.3194");
     }
 
-    @Test
-    void aServiceThatKnowsNoCausesStillLearnsOfTheRestart() throws IOException {
-        server.run().succeeded();
-        fleet.network().makeUnknown("cause");
-
-        sentAfter("Start-Fake stop-error");
-
-        assertThat(server.log()).contains("sent again without 'cause'");
-        assertThat(fleet.standing("web-1")).containsExactly(HOTPATCH, 1, 1);
-    }
-
     /// The reports of the next run, each as it was first sent.
     private List<String> sentAfter(String event) throws IOException {
         fleet.network().forgetRequests();

@@ -66,14 +66,6 @@ class AgentSurveyTest {
     }
 
     @Test
-    void anOlderServiceGetsTheReportWithoutTheInstaller() throws IOException {
-        assertThat(shown("""
-                Initialize-FakeAgent $null KB5050009; Invoke-FakeRun; $Fake.service.rejects = 'installer'
-                $Fake.historyClient = 'CcmExec'; Install-Fake KB5052105; Invoke-FakeRun -AfterMinutes 61
-                $Fake.service.reports""")).containsExactly("INSTALLED");
-    }
-
-    @Test
     void scheduledAutomaticInstallationFailsTheDailyCheckUntilItIsTurnedOff() throws IOException {
         assertThat(shown("""
                 function Show { "failed: $((Read-Document 'daily-checks').failed.check)".Trim() }

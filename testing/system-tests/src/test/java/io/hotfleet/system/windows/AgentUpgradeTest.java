@@ -21,6 +21,7 @@ class AgentUpgradeTest {
     private static final String V0_3 = "eb68b087";
     private static final String V0_4 = "93de7b31";
     private static final String V0_5 = "d54bdcc9";
+    private static final String V0_8 = "63cfcc4f";
 
     @RegisterExtension
     static final PowerShell SHELL = new PowerShell();
@@ -29,7 +30,7 @@ class AgentUpgradeTest {
     final WindowsFleet fleet = new WindowsFleet(SHELL);
 
     @ParameterizedTest
-    @ValueSource(strings = {V0_2, V0_3, V0_4, V0_5})
+    @ValueSource(strings = {V0_2, V0_3, V0_4, V0_5, V0_8})
     void aReleasedAgentPatchesItsNode(String release) throws IOException {
         assertFinishes(node(release));
     }

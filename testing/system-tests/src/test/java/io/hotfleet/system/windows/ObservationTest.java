@@ -125,22 +125,6 @@ class ObservationTest {
     }
 
     @Test
-    void anEarlierServiceGetsThePartsThatItKnows() throws IOException {
-        String sent = inModule(PRELUDE.replace("function Send-Signal { }", "") + """
-                $accepted = [Collections.Generic.List[string]]::new()
-                function Invoke-PatchService($Method, $Path, $Body) {
-                    if ($Body -match 'furtherEvents') { return @{ Status = 400 } }
-                    $accepted.Add($Body); @{ Status = 200 }
-                }
-                Save-UnsentSignal '{"incidental":["a]"],"furtherEvents":{"b\\"}/1":2},"metrics":{"tcpConnections":4.0,"cpu":1,"lsassPrivateBytes":9E+15}}',
-                    '{"checks":{"incidental":true},"furtherEvents":{},"services":["incidental"]}'
-                Send-Signal; $accepted; Get-UnsentSignal""");
-
-        assertThat(sent.lines()).containsExactly("""
-                [{"metrics":{"cpu":1}},{"checks":{"incidental":true},"services":["incidental"]}]""");
-    }
-
-    @Test
     void faultsAreListedWithinTheHourOfAnUpdate() throws IOException {
         JsonNode after = observe(
                         "Watch 1; Install-Fake KB5052105; $Fake.stopped = 'Kdc', 'DNS'; $Fake.unreadableVolume = $true; Watch 1")

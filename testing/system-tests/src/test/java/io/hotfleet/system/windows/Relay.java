@@ -15,14 +15,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /// The network between a machine and a service. It passes every request on, and loses the answers to some.
 final class Relay implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final URI service;
     private volatile Predicate<String> loses = _ -> false;
-    private volatile UnaryOperator<String> rewrite = UnaryOperator.identity();
     private final List<StringBuffer> requests = new CopyOnWriteArrayList<>();
     private final List<Socket> callers = new CopyOnWriteArrayList<>();
 
@@ -49,11 +47,6 @@ final class Relay implements AutoCloseable {
     void loseOneAnswerTo(String partOfRequest) {
         AtomicBoolean lost = new AtomicBoolean();
         loses = request -> request.contains(partOfRequest) && !lost.getAndSet(true);
-    }
-
-    /// The service gets the field under another name, and so treats it as a release without that field does.
-    void makeUnknown(String field) {
-        rewrite = text -> text.replace('"' + field + '"', '"' + "x".repeat(field.length()) + '"');
     }
 
     /// The reports as the machines sent them, without those of progress.
@@ -126,7 +119,7 @@ final class Relay implements AutoCloseable {
                     unanswered.set(request);
                 }
                 request.append(text);
-                called.getOutputStream().write(rewrite.apply(text).getBytes(StandardCharsets.ISO_8859_1));
+                called.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
             }
             return null;
         }

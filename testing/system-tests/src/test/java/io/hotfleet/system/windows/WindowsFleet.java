@@ -147,8 +147,9 @@ final class WindowsFleet implements AfterEachCallback {
                 .get(0)
                 .withObjectProperty("facts");
         licensing("PUT", "/machines", each("{\"machine\": \"%s\", \"facts\": " + facts + "}"));
-        JsonNode signed = licensing("POST", "/entitlements", "{\"page\": {\"limit\": 10}}");
-        patch("PUT", "/entitlements", "{\"jws\": %s}".formatted(signed.path("jws")));
+        OwnStack.await(() -> names.stream()
+                .allMatch(name ->
+                        patch("GET", "/machines/" + name, null).path("hotpatch").asBoolean()));
     }
 
     /// With the fleet's onboarding script in its folder.

@@ -1,2 +1,0 @@
-/// The scheduler behind the deprecated route `/steps`, and its state.
-package io.hotfleet.planner.steps;
