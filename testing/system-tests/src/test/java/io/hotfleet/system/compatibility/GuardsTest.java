@@ -7,9 +7,7 @@ import io.hotfleet.system.stack.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,12 +29,6 @@ class GuardsTest {
              "components": {"schemas": {"Rollout": {"properties": {"done": {"type": "integer"},
                "parent": {"$ref": "#/components/schemas/Rollout"},
                "state": {"anyOf": [{"enum": ["HELD", "PAUSED"]}, {"type": "null"}]}}}}}}""";
-    private static final String NAMED_DOCUMENT = """
-            {"paths": {"/pause/{id}": {"post": {"operationId": "pause",
-               "parameters": [{"name": "id", "required": true}, {"name": "If-Match"}],
-               "responses": {"200": {"content": {"application/json":
-                 {"schema": {"$ref": "#/components/schemas/Installed"}}}}}}}},
-             "components": {"schemas": {"Installed": {"properties": {"kb": {}}}}}}""";
 
     @TempDir
     private Path root;
@@ -124,24 +116,24 @@ class GuardsTest {
     }
 
     @Test
-    void releasesShareAScriptOnlyForTheSameRequestsInTheSameOrder() {
-        Map<Release, List<Step>> recorded = new LinkedHashMap<>();
-        recorded.put(new Release("older"), steps("[{'call': 'a', 'shape': ['x']}, {'call': 'c', 'body': 1}]"));
-        recorded.put(new Release("newest"), steps("[{'call': 'a'}, {'call': 'b'}, {'call': 'c', 'body': 1}]"));
-        recorded.put(new Release("reordered"), steps("[{'call': 'b'}, {'call': 'a'}]"));
-        recorded.put(new Release("changed"), steps("[{'call': 'a'}, {'call': 'c', 'body': 2}]"));
+    void aBreakWithoutAnUpgradeStepInTheNewestVersion() {
+        List<String> listed = List.of(
+                "step: Rename `a`", "removed: a*", "step: Rename `b`", "removed: b", "step: Rename `c`", "removed: c");
+        String changelog = """
+                # Changelog
+                ## 2.0
+                ### Upgrade steps
+                - Rename `a`.
+                ### Changes
+                - Rename `b`.
+                ## 1.0
+                ### Upgrade steps
+                - Rename `c`.
+                """;
 
-        assertThat(CallScript.covering(recorded))
-                .map(script -> script.calls().stream()
-                        .map(call -> call.stream()
-                                .map(one -> one.release() + " " + one.step().name())
-                                .toList())
-                        .toList()
-                        .toString())
-                .containsExactly(
-                        "[[newest a, older a], [newest b], [newest c, older c]]",
-                        "[[reordered b], [reordered a]]",
-                        "[[changed a], [changed c]]");
+        assertThat(Breaks.of(listed, changelog)
+                        .withoutStep(List.of("removed: a/x", "removed: b", "removed: c", "removed: d")))
+                .containsExactly("removed: b", "removed: c", "removed: d");
     }
 
     @Test
@@ -169,30 +161,6 @@ class GuardsTest {
     }
 
     @Test
-    void aSchemaNameThatChangesItsMeaning() {
-        String newcomer = "\"schemas\": {\"%s\": {\"properties\": {\"build\": {}}}, ";
-        String added = NAMED_DOCUMENT.replace("\"schemas\": {", newcomer.formatted("Installed1"));
-        String displaced = NAMED_DOCUMENT
-                .replace("Installed", "Installed1")
-                .replace("\"schemas\": {", newcomer.formatted("Installed"));
-
-        assertThat(removedFromClient(added)).isEmpty();
-        assertThat(removedFromClient(displaced))
-                .containsExactly(
-                        "removed: patch method pause response is Installed", "removed: patch schema Installed/kb");
-    }
-
-    @Test
-    void aParameterThatTakesThePositionOfAnother() {
-        String released = "{\"name\": \"If-Match\"}";
-
-        assertThat(removedFromClient(NAMED_DOCUMENT.replace(released, released + ", {\"name\": \"reason\"}")))
-                .isEmpty();
-        assertThat(removedFromClient(NAMED_DOCUMENT.replace(released, "{\"name\": \"reason\"}, " + released)))
-                .containsExactly("removed: patch method pause argument 2 is If-Match");
-    }
-
-    @Test
     void aScriptParameterThatTakesThePositionOfAnother() throws IOException {
         write("Install.ps1", "param([string] $Url)\n");
         Set<String> released = PublicNames.of(Checkout.of(root));
@@ -202,11 +170,6 @@ class GuardsTest {
         write("Install.ps1", "param([string] $Proxy, [string] $Url)\n");
         assertThat(PublicNames.removed(released, PublicNames.of(Checkout.of(root))))
                 .containsExactly("removed: script Install.ps1 argument 1 is -Url");
-    }
-
-    private static List<String> removedFromClient(String document) {
-        return PublicNames.removed(
-                ClientSurface.of("patch", Json.parse(NAMED_DOCUMENT)), ClientSurface.of("patch", Json.parse(document)));
     }
 
     private Migrations releasedMigrations() throws IOException {
@@ -223,10 +186,6 @@ class GuardsTest {
     private static List<String> removedFromApi(String document) {
         return PublicNames.removed(
                 ApiSurface.of("patch", Json.parse(DOCUMENT)), ApiSurface.of("patch", Json.parse(document)));
-    }
-
-    private static List<Step> steps(String json) {
-        return Step.listOf(Json.parse(json.replace('\'', '"')));
     }
 
     private static Set<String> shape(String response) {

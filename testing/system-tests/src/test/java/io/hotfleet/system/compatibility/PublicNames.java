@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 final class PublicNames {
     private static final Pattern PROPERTY = Pattern.compile("(?m)(?:^|\\$\\{)(hotfleet\\.[a-z0-9.-]+)");
     private static final Pattern SETTINGS_ROW = Pattern.compile("(?m)^\\| `(HOTFLEET_\\w+)`");
-    private static final Pattern DEPRECATED_SETTING = Pattern.compile("(?m)^- `(hotfleet\\.[^`]+)`: use `([^`]+)`");
     private static final Pattern PROBLEM_ROW = Pattern.compile("(?m)^\\| `([a-z-]+)` \\| (\\d{3}) ");
     private static final Pattern KIND = Pattern.compile("(?m)^kind: (\\w+)");
     private static final Pattern PARAMETER_BLOCK = Pattern.compile("(?ms)^param\\((?:[^\\n]*\\)$|.*?^\\))");
@@ -40,7 +39,6 @@ final class PublicNames {
     static SortedSet<String> of(Checkout checkout) throws IOException {
         PublicNames found = new PublicNames(checkout);
         found.settings();
-        found.deprecatedSettings();
         found.problemTypes();
         found.kustomizations();
         found.scriptParameters();
@@ -102,23 +100,6 @@ final class PublicNames {
             } else {
                 names.add("setting " + key);
             }
-        }
-    }
-
-    /// A deprecated name counts while the setting that it stands for exists. Each service tests that it reads them.
-    private void deprecatedSettings() throws IOException {
-        Set<String> current = Set.copyOf(names);
-        for (Path page : checkout.find("docs/.*\\.md")) {
-            DEPRECATED_SETTING.matcher(Files.readString(page)).results().forEach(entry -> {
-                String replacement = "setting " + entry.group(2);
-                if (entry.group(2).startsWith("quarkus.")) {
-                    names.add("setting " + entry.group(1));
-                }
-                current.stream()
-                        .filter(Release.wildcard(replacement).asMatchPredicate())
-                        .map(name -> name.substring(replacement.replace("*", "").length()))
-                        .forEach(rest -> names.add("setting " + entry.group(1).replace("*", rest)));
-            });
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The recordings of one release.
+/// The recordings of one release. Only the newest has those of its interfaces.
 ///
 /// @param commit abbreviated; the name of its folder
 record Release(String commit) {
@@ -59,18 +59,19 @@ record Release(String commit) {
         return json("release.json").path("format").asInt();
     }
 
-    /// The differences that `known-breaks.txt` does not list for this release.
+    /// The differences in the stored data that `stored-differences.txt` does not list for this release.
     List<String> unlisted(Collection<String> differences) throws IOException {
-        if (differences.isEmpty()) {
-            return List.of();
-        }
-        List<Pattern> known = Files.readAllLines(FOLDER.resolve("known-breaks.txt")).stream()
-                .filter(line -> line.startsWith(commit + " "))
-                .map(line -> wildcard(line.substring(commit.length()).strip()))
+        List<Pattern> known = Files.readAllLines(FOLDER.resolve("stored-differences.txt")).stream()
+                .filter(line -> line.startsWith(commit + " ") || line.startsWith("* "))
+                .map(line -> wildcard(line.substring(line.indexOf(' ') + 1)))
                 .toList();
-        return differences.stream()
-                .filter(difference -> known.stream()
-                        .noneMatch(pattern -> pattern.matcher(difference).matches()))
+        return unmatched(differences, known);
+    }
+
+    static List<String> unmatched(Collection<String> lines, List<Pattern> patterns) {
+        return lines.stream()
+                .filter(line -> patterns.stream()
+                        .noneMatch(pattern -> pattern.matcher(line).matches()))
                 .toList();
     }
 

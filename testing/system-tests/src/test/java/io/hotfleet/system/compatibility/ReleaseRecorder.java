@@ -97,21 +97,21 @@ public final class ReleaseRecorder {
 
     private void recordStoredData(Client client, Receiver receiver) throws IOException, SQLException {
         JsonNode script = script("stored-data.yaml");
-        List<Step> writes = steps(script.path("write"));
+        List<Step> writes = Step.listOf(script.path("write"));
         client.variables().put("receiver", receiver.url());
         succeed(client, writes);
         try (RecordedAgent agent = new StoredFleet(client, "agent").agent()) {
             agent.record(checkout.root(), release.file("agent"));
         }
         restart(receiver, "-Dhotfleet.scheduler.tick-ms=" + Integer.MAX_VALUE);
-        succeed(client, steps(script.path("last")));
+        succeed(client, Step.listOf(script.path("last")));
         new StoredBackup(release).save(stack);
         StoredHome.save(stack, client.address("postgresql"), checkout, release);
         restart(receiver, "");
         ObjectNode recorded = JSON.createObjectNode().set("variables", JSON.valueToTree(client.variables()));
         ArrayNode checks = recorded.putArray("checks");
         Stream.concat(
-                        steps(script.path("check")).stream(),
+                        Step.listOf(script.path("check")).stream(),
                         writes.stream().filter(step -> step.json().path("retry").asBoolean()))
                 .forEach(step -> checks.add(step.json().<ObjectNode>deepCopy().set("response", client.run(step))));
         write("stored-data.json", recorded);
@@ -119,7 +119,7 @@ public final class ReleaseRecorder {
 
     private void recordCalls(Client client) throws IOException {
         ArrayNode calls = JSON.createArrayNode();
-        for (Step step : steps(script("calls.yaml").path("calls"))) {
+        for (Step step : Step.listOf(script("calls.yaml").path("calls"))) {
             Set<String> lines = Responses.shape(client.run(step), step.texts("same"));
             step.texts("ignore").forEach(path -> lines.removeIf(line -> line.startsWith(path)));
             JsonNode shape = JSON.valueToTree(lines);
@@ -146,10 +146,6 @@ public final class ReleaseRecorder {
 
     private static JsonNode script(String name) throws IOException {
         return new YAMLMapper().readTree(Release.FOLDER.resolve(name).toFile());
-    }
-
-    private List<Step> steps(JsonNode list) {
-        return Step.listOf(list).stream().filter(step -> step.appliesTo(format)).toList();
     }
 
     /// One line for each member of the first levels: compact, and still readable in a diff.

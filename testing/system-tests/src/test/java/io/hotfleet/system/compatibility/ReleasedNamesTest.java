@@ -7,36 +7,35 @@ import java.io.IOException;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /// The promises that can be checked from the checkout alone.
 @Tag("unit")
 class ReleasedNamesTest {
+    private static Release release;
     private static Migrations migrations;
     private static Set<String> names;
 
     @BeforeAll
     static void readCheckout() throws IOException {
+        release = Release.newest();
         Checkout today = Checkout.of(Cli.ROOT);
         migrations = Migrations.of(today);
         names = PublicNames.of(today);
     }
 
-    @ParameterizedTest
-    @MethodSource("io.hotfleet.system.compatibility.Release#all")
-    void releasedMigrationsAreUnchangedAndNewOnesAreNumberedAboveThem(Release release) throws IOException {
+    @Test
+    void releasedMigrationsAreUnchangedAndNewOnesAreNumberedAboveThem() throws IOException {
         Migrations released = Migrations.parse(release.lines("migrations.txt"));
 
         assertThat(released.checksums()).isNotEmpty();
         assertThat(migrations.conflictsWith(released)).isEmpty();
     }
 
-    @ParameterizedTest
-    @MethodSource("io.hotfleet.system.compatibility.Release#all")
-    void settingsProblemTypesKustomizePathsAndScriptParametersRemain(Release release) throws IOException {
+    @Test
+    void settingsProblemTypesKustomizePathsAndScriptParametersRemain() throws IOException {
         assertThat(release.lines("names.txt")).isNotEmpty();
-        assertThat(release.unlisted(PublicNames.removed(release.lines("names.txt"), names)))
+        assertThat(Breaks.ofCheckout().withoutStep(PublicNames.removed(release.lines("names.txt"), names)))
                 .isEmpty();
     }
 }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// One request or command of a script, with these fields:
 ///
@@ -16,7 +15,6 @@ import java.util.stream.Stream;
 ///   empty header is omitted.
 /// - `hours` has `from` and `count`, and repeats each observation of the body for these hours.
 /// - `note` distinguishes the step from others with the same line.
-/// - `since` is the first format that has the feature.
 /// - `until` repeats the step until these JSON pointers have these values; `*` is any value.
 /// - `keep` sets variables for `${name}` by JSON pointer, and `match` extracts the first group of a regular expression.
 /// - `same` lists paths whose value or length must stay, and `ignore` paths that are not compared.
@@ -33,11 +31,6 @@ record Step(JsonNode json) {
                 ? "hotfleet " + json.path("run").asText()
                 : json.path("call").asText();
         return json.has("note") ? line + " (" + json.path("note").asText() + ")" : line;
-    }
-
-    boolean sendsTheSameAs(Step other) {
-        return Stream.of("call", "run", "note", "body", "headers", "files", "hours", "keep", "match")
-                .allMatch(field -> json.path(field).equals(other.json.path(field)));
     }
 
     boolean isRead() {
@@ -60,9 +53,5 @@ record Step(JsonNode json) {
                     .forEach(one -> observations.add(one.<ObjectNode>deepCopy().put("hour", hour)));
         }
         return observations;
-    }
-
-    boolean appliesTo(int format) {
-        return json.path("since").asInt(0) <= format;
     }
 }

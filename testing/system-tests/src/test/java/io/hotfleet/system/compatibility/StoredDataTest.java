@@ -96,13 +96,14 @@ class StoredDataTest {
         if (release.format() >= 8) {
             new HostedFleets(client).finish();
         }
+        if (release.format() >= 9) {
+            new LimitedFleets(client).finish();
+        }
+        if (release.format() <= 9) {
+            assertPeriodBecameAPause(new StoredFleet(client, "planned"));
+        }
         finishRollouts(client);
-        assertThat(STACK.home().resolve("log/licensing-service.log")).content().contains("\"service\":\"renamed\"");
         assertThat(STACK.run("audit", "verify").exitCode()).isZero();
-        assertThat(client.call("node-simulator GET /api/v1/settings", null).at("/body/settings"))
-                .as("a setting given by its deprecated name")
-                .anyMatch(setting -> setting.path("key").asText().equals("hotfleet.fleet.fleets-max")
-                        && setting.path("value").asText().equals("777"));
         if (release.format() >= 3) {
             StoredFleet blocked = new StoredFleet(client, "blocked");
             blocked.startClock();
@@ -116,7 +117,7 @@ class StoredDataTest {
 
     private Client start() {
         Cli.Result up = STACK.start(
-                        receiver.environment("-Dhotfleet.live.fleets-max=777 -Dhotfleet.log.service=renamed"),
+                        receiver.environment(""),
                         "up",
                         "--licensing-port=" + Ports.free(),
                         "--patch-port=" + Ports.free(),
@@ -142,10 +143,19 @@ class StoredDataTest {
                                 client.run(step),
                                 step.texts("ignore"),
                                 step.texts("growing"))
-                        .forEach(change -> differences.add("stored: " + step.name() + " " + change));
+                        .forEach(change -> differences.add(step.name() + " " + change));
             }
         }
         return differences;
+    }
+
+    /// Up to format 9, this fleet had a fixed period instead of a clock.
+    private static void assertPeriodBecameAPause(StoredFleet fleet) {
+        assertThat(fleet.call("GET", "/clock", "").path("factor").asInt(-1)).isZero();
+        assertThat(fleet.call("GET", "/pause", "").toString()).contains("/steps");
+        assertThat(fleet.call("GET", "", "").at("/definition/releases/0/kb").asText())
+                .isEqualTo("KB9000001");
+        assertThat(fleet.items("/changes")).isEmpty();
     }
 
     /// In both, one machine has installed the update, and another has a command from the release.

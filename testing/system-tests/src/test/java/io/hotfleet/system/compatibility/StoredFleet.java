@@ -36,7 +36,12 @@ record StoredFleet(Client client, String name) {
     ///
     /// @return the machine of each command
     List<String> carryOutCommandsOneAtATime() {
-        return carryOutCommands("machine", ".*", () -> assertRolloutIs("FINISHED"));
+        return carryOutCommandsInTurns(".*");
+    }
+
+    /// The same for the machines whose names match the pattern.
+    List<String> carryOutCommandsInTurns(String partners) {
+        return carryOutCommands("machine", partners, () -> assertRolloutIs("FINISHED"));
     }
 
     /// @return this field of each command that was carried out
