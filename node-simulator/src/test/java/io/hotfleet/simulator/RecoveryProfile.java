@@ -9,7 +9,12 @@ public final class RecoveryProfile implements QuarkusTestProfile {
     public Map<String, String> getConfigOverrides() {
         return Map.of(
                 "hotfleet.owner.replay", "true",
-                "hotfleet.recovery.look-every", "1h",
                 "hotfleet.recovery.request-bytes-max", "1024");
+    }
+
+    /// The search at startup would race with the first test.
+    @Override
+    public boolean disableApplicationLifecycleObservers() {
+        return true;
     }
 }

@@ -22,7 +22,7 @@ class OwnershipTest {
     @Test
     void aRestartFailsItsOwnRehearsalsAndNotThoseOfAnotherThatIsHeardOf() throws SQLException {
         insert("rown", ownership.name(), 0);
-        insert("rother", "node-simulator-1", 0);
+        insert("rother", "node-simulator-1", -3_600);
 
         ownership.giveUpFormer();
 

@@ -68,7 +68,7 @@ class StoredRequestsTest {
 
     @Test
     void whatItsOwnerIsHeardOfForIsLeftAlone() throws SQLException {
-        insert("rheard", "node-simulator-7", 0);
+        insert("rheard", "node-simulator-7", -3_600);
 
         assertThat(requests.anyNotPlayed()).isFalse();
         assertThat(requests.claim()).isEmpty();

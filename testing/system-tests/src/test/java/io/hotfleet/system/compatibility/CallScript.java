@@ -18,6 +18,9 @@ record CallScript(Client client, Breaks breaks) {
     /// The response to a write has these only until the next round. The reads after it are checked for them.
     private static final Pattern DETAIL_OF_A_WAIT = Pattern.compile("/waitingFor/(until|message/arguments\\[])");
 
+    /// The response to a write has this. A later read has it only until a round changes the state again.
+    private static final String AUTHOR_OF_A_STATE = "/changedBy";
+
     /// Returns what the responses lack, as the lines that `breaks.txt` would need.
     List<String> replay(List<Step> steps) {
         List<String> differences = new ArrayList<>();
@@ -49,9 +52,11 @@ record CallScript(Client client, Breaks breaks) {
 
     private static List<String> missingFields(Step step, JsonNode response) {
         Set<String> shape = Responses.shape(response, step.texts("same"));
+        boolean isWrite = step.json().has("call") && !step.isRead();
         return step.texts("shape").stream()
                 .filter(line -> !shape.contains(line))
                 .filter(line -> step.isRead() || !DETAIL_OF_A_WAIT.matcher(line).find())
+                .filter(line -> isWrite || !line.contains(AUTHOR_OF_A_STATE))
                 .map(line -> "call: %s lacks %s; status %s".formatted(step.name(), line, response.path("status")))
                 .toList();
     }

@@ -152,7 +152,7 @@ class StoredDataTest {
     /// Up to format 9, this fleet had a fixed period instead of a clock.
     private static void assertPeriodBecameAPause(StoredFleet fleet) {
         assertThat(fleet.call("GET", "/clock", "").path("factor").asInt(-1)).isZero();
-        assertThat(fleet.call("GET", "/pause", "").toString()).contains("/steps");
+        assertThat(fleet.call("GET", "", "").at("/paused/reason").asText()).contains("/steps");
         assertThat(fleet.call("GET", "", "").at("/definition/releases/0/kb").asText())
                 .isEqualTo("KB9000001");
         assertThat(fleet.items("/changes")).isEmpty();
