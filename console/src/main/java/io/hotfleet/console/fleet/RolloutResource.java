@@ -89,12 +89,6 @@ class RolloutResource {
     record Confirmation(String fleet, RolloutView rollout, String action, String machine, boolean back)
             implements TemplateInstance {}
 
-    /// The former list of rollouts is part of the fleet's first page.
-    @GET
-    public Response list(@PathParam("fleet") String fleet) {
-        return Address.seeOther("/fleets/{fleet}", fleet);
-    }
-
     @GET
     @Path("{rollout}")
     public TemplateInstance show(

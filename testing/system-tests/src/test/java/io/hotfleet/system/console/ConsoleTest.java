@@ -234,7 +234,7 @@ class ConsoleTest {
 
     @Test
     void theWorkListLeadsToTheMachinesOfARemedy() {
-        page.navigate("/fleets/looked-at/work");
+        page.navigate("/fleets/looked-at/summary");
 
         page.locator(".work li:has-text('Enable VBS') a").click();
         page.waitForURL("**remedy=*");
@@ -294,8 +294,8 @@ class ConsoleTest {
     }
 
     @Test
-    void theRolloutsAreDownloadedFromTheirFormerAddress() {
-        page.navigate("/fleets/steered/rollouts");
+    void theRolloutsAreDownloadedFromThisMonth() {
+        page.navigate("/fleets/steered");
 
         assertThat(Visitor.download(page, "Export all rollouts as CSV")).contains("2025-01-windows-server-2025");
     }

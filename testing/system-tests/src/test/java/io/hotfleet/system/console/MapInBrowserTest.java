@@ -92,10 +92,9 @@ class MapInBrowserTest {
     }
 
     @Test
-    void theFormerListOfRolloutsLeadsToThisMonth() {
-        page.navigate("/fleets/mapped/rollouts");
+    void thisMonthListsTheRollouts() {
+        page.navigate("/fleets/mapped");
 
-        assertThat(page.url()).endsWith("/fleets/mapped");
         page.locator("#rollouts .month").waitFor();
         assertThat(page.innerText("#rollouts")).contains("January 2025", "Windows Server 2025");
     }

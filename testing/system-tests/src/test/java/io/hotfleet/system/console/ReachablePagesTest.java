@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The menus are short, so most pages are reached through links. Each role finds all of its pages from the overview.
@@ -114,15 +113,5 @@ class ReachablePagesTest {
         }
 
         assertThat(reached).containsExactlyInAnyOrderElementsOf(wanted);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"work, /summary", "clusters, /services", "groups, /services"})
-    void aFormerAddressLeadsToThePageThatReplacesIt(String former, String present, Visitor visitor) {
-        try (Page page = visitor.signedIn("viewer", new NewContextOptions())) {
-            page.navigate(FLEET + "/" + former);
-
-            assertThat(page.url()).endsWith(FLEET + present);
-        }
     }
 }

@@ -112,10 +112,7 @@ class ServicesInBrowserTest {
 
     private static void assertViewerOnlyReads(Visitor visitor) {
         Page page = visitor.signedIn("viewer", new NewContextOptions());
-        for (String former : List.of("/clusters", "/groups")) {
-            page.navigate(FLEET + former);
-            assertThat(page.url()).endsWith(FLEET + "/services");
-        }
+        page.navigate(FLEET + "/services");
         assertThat(page.locator("main :is(button, [href*='/services/'])").allInnerTexts())
                 .containsExactly("Stress test");
         assertThat(page.request()

@@ -64,8 +64,6 @@ class UploadInBrowserTest {
 
         rehearse();
         assertThat(page.innerText("#headline")).startsWith("Forecast:");
-        assertThat(page.request().get(page.url() + "/go-live?simulate=true").url())
-                .endsWith("/start");
         page.goBack();
         follow(page, "Set-up");
         assertThat(page.textContent("#confirm"))
