@@ -61,7 +61,7 @@ final class InMemoryLiveState implements LiveState {
         registry = new MemoryRegistry(definition, units);
         liveness = new MemoryLiveness(live, registry, units, slots);
         restraints = new MemoryRestraints(units, slots, commands, liveness, new MemoryRestore(this));
-        rollouts = new MemoryRollouts(restraints.approved());
+        rollouts = new MemoryRollouts();
         position = new UnitStore.Position(start, 0);
     }
 

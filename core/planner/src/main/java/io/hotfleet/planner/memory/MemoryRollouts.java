@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -19,15 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The rollouts and blocks of a live fleet.
 final class MemoryRollouts implements RolloutStore {
-    private final Set<String> approved;
     private final Map<RolloutId, String> undoneKbs = new HashMap<>();
     private final Map<String, Rollout> rollouts = new TreeMap<>();
     private final Map<RolloutId, RolloutProgress> counts = new HashMap<>();
     private final Map<String, Blocks.Block> blocks = new HashMap<>();
-
-    MemoryRollouts(Set<String> approved) {
-        this.approved = approved;
-    }
 
     Blocks blocks() {
         return blocks.isEmpty()

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -78,7 +79,8 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
                 .filter(member -> neverSeen.contains(member.name()))
                 .map(Member::number)
                 .collect(Collectors.toSet());
-        RelatedMachines related = new RelatedMachines(in.topology().dependencies(), units::get);
+        RelatedMachines related =
+                new RelatedMachines(in.topology().dependencies(), unit -> Objects.requireNonNull(units.get(unit)));
         return new RestartRules(
                         in.plan().definition(),
                         Restraints.NONE,

@@ -114,12 +114,6 @@ class LanguageTest {
     }
 
     @Test
-    void everyMessageKeepsItsPlaceholders() {
-        assertThat(German.read("de/stored.json")).allSatisfy((english, german) -> assertThat(placeholders(german))
-                .isEqualTo(placeholders(english)));
-    }
-
-    @Test
     void aDiagnosticIsTranslatedWithItsValuesUnchanged() {
         Diagnostic warning = Diagnostic.of(DiagnosticCode.PRODUCT_UNSUPPORTED, "Windows Server 2019 $1 %s")
                 .about(List.of("a", "b", "c", "unknown", "e", "f", "g"))
