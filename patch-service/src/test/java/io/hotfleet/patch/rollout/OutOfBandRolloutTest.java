@@ -37,11 +37,6 @@ class OutOfBandRolloutTest extends OwnCatalogueTest {
         assertThat(fleet.open()).hasSize(4);
     }
 
-    private void start(String fields) {
-        inFebruary(fields).machines(null, ALL).entitled(ALL);
-        settle(Duration.ZERO);
-    }
-
     private void upToDate(String fields) {
         inFebruary(fields)
                 .having(ImportedReleases.PRODUCT, "KB9000201")

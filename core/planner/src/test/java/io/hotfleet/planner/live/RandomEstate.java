@@ -116,7 +116,7 @@ final class RandomEstate extends FleetStory {
         }
         for (String group : names("group", 3)) {
             List<String> members = IntStream.range(0, 2 + random.nextInt(3))
-                    .mapToObj(unused -> pick(machines))
+                    .mapToObj(_ -> pick(machines))
                     .distinct()
                     .toList();
             if (members.size() > 1) {

@@ -91,7 +91,6 @@ class SettingsFileTest {
                                 "hotfleet.histroy.keep",
                                 "hotfleet.history.keep",
                                 "hotfleet.access.providers.entra.issuer",
-                                "hotfleet.log.service",
                                 PASSWORD)))
                 .containsExactly(
                         "no service has the setting hotfleet.histroy.keep; did you mean hotfleet.history.keep?");
