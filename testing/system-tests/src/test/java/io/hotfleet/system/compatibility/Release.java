@@ -61,8 +61,9 @@ record Release(String commit) {
 
     /// The differences in the stored data that `stored-differences.txt` does not list for this release.
     List<String> unlisted(Collection<String> differences) throws IOException {
+        boolean isUpToFormat9 = format() <= 9;
         List<Pattern> known = Files.readAllLines(FOLDER.resolve("stored-differences.txt")).stream()
-                .filter(line -> line.startsWith(commit + " ") || line.startsWith("* "))
+                .filter(line -> line.startsWith(commit + " ") || (isUpToFormat9 && line.startsWith("1-9 ")))
                 .map(line -> wildcard(line.substring(line.indexOf(' ') + 1)))
                 .toList();
         return unmatched(differences, known);
