@@ -67,7 +67,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- The test suite that every FleetState must pass; patch-service needs the jar even if tests are skipped. -->
+          <!-- The test suite that every store must pass; patch-service needs the jar even if tests are skipped. -->
           <execution>
             <id>fixtures</id>
             <goals>
