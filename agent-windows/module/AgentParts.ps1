@@ -3,7 +3,7 @@
 $agentParts = 'State', 'ErrorCodes', 'Documents', 'Deadlines', 'Cluster', 'Sql', 'Proxy', 'Client', 'Reports', 'Health', 'ScriptProcess', 'LocalScript',
     'PrePostScripts', 'Installation', 'Removal', 'Restarts', 'Presence', 'UserWarning', 'Command', 'Permission', 'BusyInstaller', 'Drain', 'Boot', 'Request',
     'Condition', 'Agent', 'Cau', 'Enrolment', 'Setup', 'DailyChecks',
-    'Package', 'Trust', 'Facts', 'Status', 'GuestSource', 'Guests', 'ObservationSource', 'Observation', 'PolicyCheck', 'Offers', 'OtherUpdates'
+    'Package', 'Trust', 'Facts', 'Status', 'GuestSource', 'Guests', 'Quorum', 'ObservationSource', 'Observation', 'PolicyCheck', 'Offers', 'OtherUpdates'
 foreach ($agentPart in $agentParts) {
     . (Join-Path $PSScriptRoot "$agentPart.ps1")
 }

@@ -96,7 +96,7 @@ function Install-HotfleetAgent([hashtable] $Options) {
         Complete-Enrolment
         Remove-File $RepeatPath
         Reset-SelfTest
-        'status', 'condition', 'daily-checks', 'guests-read' | ForEach-Object { Remove-Document $_ }
+        'status', 'condition', 'daily-checks', 'guests-read', 'quorum' | ForEach-Object { Remove-Document $_ }
         Register-Task (Join-Path $AgentFolder 'Invoke-HotfleetAgent.ps1')
     } finally {
         $lock.Dispose()

@@ -101,6 +101,7 @@ function Sync-Status([pscustomobject] $State, [string] $Restore) {
     try {
         Set-Operation 'run'
         Invoke-Optional 'Sending the virtual machines' { Sync-Guest $Restore }
+        Invoke-Optional "Sending the cluster's quorum" { Sync-Quorum $Restore }
         $isSettled = Test-Settled $State
         if (-not $State.work) { Invoke-Optional 'Repeating the failed checks' { Clear-SolvedCheck } }
         if ($isSettled) { Invoke-Optional 'The daily checks' { Update-DailyCheck } }

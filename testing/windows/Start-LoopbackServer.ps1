@@ -34,7 +34,7 @@ function Get-Response([string] $Call) {
     switch -Regex ($Call) {
         '^GET /patch/.*/changes\?' { @{ items = @(Get-OpenCommand) } }
         '^PUT /patch/.*/slots/runner(?:\?step=(\w+))?$' { @{ holder = 'agent'; until = [DateTimeOffset]::UtcNow.AddHours(4); step = $Matches[1] } }
-        '^DELETE /patch/.*/slots/runner\?|^PUT /patch/.*/agent/guests$' { $NoContent }
+        '^DELETE /patch/.*/slots/runner\?|^PUT /patch/.*/agent/(guests|quorum)$' { $NoContent }
         '^GET /(patch|licensing)/q/health/ready$' { @{ status = 'UP' } }
         '^POST /licensing/api/v1/connect$' { @{ fleet = 'loopback'; machine = 'runner' } }
         '^POST /licensing/api/v1/node-tokens$' { @{ accessToken = 'access-token'; expiresInSeconds = 3600 } }
