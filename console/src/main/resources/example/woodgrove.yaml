@@ -2,6 +2,7 @@
 fleet: woodgrove
 defaults:
   product: windows-server-2025
+  hotpatching: enabled          # the prerequisites that this file omits are met
   edition: standard
   platform: on-premises
   cores: 16
@@ -20,7 +21,6 @@ servers:
   - {name: "print-[1-2]", licence: disabled}
   - {name: "erp-[1-3]", product: windows-server-2022}
 policy:
-  failureGate: auto
   rings:
-    - {name: pilot, share: 10%, soak: 1d}
+    - {name: pilot, share: 10%}
     - {name: broad, share: 100%}

@@ -2,6 +2,7 @@
 fleet: demo
 defaults:
   product: windows-server-2025
+  hotpatching: enabled          # the prerequisites that this file omits are met
   kb: KB5122871
   window: {day: wednesday, start: "22:00", hours: 6, zone: Europe/Berlin}
 clusters:
@@ -23,7 +24,6 @@ servers:
     vbs: configured
     roles: [erp]
 policy:
-  clusterSoak: 30m
   rings:
     - {name: test, machines: [canary], soak: 8h}
     - {name: pilot, share: 10%, perRole: 1, soak: 1d}

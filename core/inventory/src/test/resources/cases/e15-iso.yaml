@@ -1,3 +1,4 @@
+defaults: {hotpatching: enabled}
 servers:
   - {name: ULM-2025, edition: datacenter-azure-edition, platform: azure-local, image: other, patchMode: other, extension: missing}
   - {name: ULM-WHERE, edition: datacenter-azure-edition, platform: unknown, image: other}

@@ -46,6 +46,7 @@ function Invoke-Service([string] $Method, [uri] $Url, [string] $Json) {
         '*/heartbeats' { $service.heartbeatMs = $Fake.nowMs; @{ received = 1 } }
         '*/condition' { $service.condition = $Json; @{ acceptedRoles = $service.accepted } }
         '*/guests' { $service.guests += @($Json); return @{ Status = $service.guestStatus ?? 204; Detail = 'no list was stored' } }
+        '*/quorum' { $service.quorums += @($Json); return @{ Status = 204 } }
         '*/reports' { Receive-FakeReport (ConvertFrom-Json $Json)[0] }
         '*/changes' {
             $service.issuedMs ??= $Fake.nowMs

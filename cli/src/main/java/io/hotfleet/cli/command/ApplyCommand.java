@@ -69,7 +69,7 @@ final class ApplyCommand implements Callable<Integer> {
     @Option(
             names = "--hotpatching",
             paramLabel = "yes|no",
-            description = "whether hotpatching is enabled in Azure for the servers of the tables")
+            description = "whether hotpatching is enabled in Azure for the servers whose files do not say")
     private @Nullable String hotpatching;
 
     @Option(names = "--any-time", description = "accept machines without a maintenance window")

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Option;
 
-/// The answers to the groups that tables propose, in the commands that save them.
+/// The answers to the groups that tables propose.
 @NullMarked
 final class GroupOptions {
     @Option(
@@ -20,7 +20,7 @@ final class GroupOptions {
             names = "--decline-group",
             paramLabel = "NAME",
             split = ",",
-            description = "do not add this group, now or with a later table")
+            description = "do not add this group; init and apply keep that answer for later tables")
     private List<String> declined = List.of();
 
     List<String> choices() {

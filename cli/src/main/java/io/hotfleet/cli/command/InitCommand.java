@@ -7,6 +7,7 @@ import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.ShellCommand;
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.time.Durations;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
@@ -117,8 +118,10 @@ final class InitCommand implements Runnable {
         PaceLines.print(paces.options(), Pace.PROMPT);
         String pilots = """
                 # Name one pilot of each role here. Only these machines also restart in the extra window.
-                - {name: pilot, machines: %s, extraWindow: "%s", perRole: 1, soak: 2d}""".formatted(
-                prompt.rings().get(1).machines(), prompt.allExtraWindows().get("pilot"));
+                - {name: pilot, machines: %s, extraWindow: "%s", perRole: 1, soak: %s}""".formatted(
+                        prompt.rings().get(1).machines(),
+                        prompt.allExtraWindows().get("pilot"),
+                        Durations.spelled(prompt.rings().get(1).soak() * 60));
         try (InputStream example = example()) {
             return new ByteArrayInputStream(new String(example.readAllBytes(), StandardCharsets.UTF_8)
                     .replaceFirst("- \\{name: pilot,.*", pilots.replace("\n", "\n    "))

@@ -89,6 +89,9 @@ final class PlanCommand implements Runnable {
     private ColumnOption columns = new ColumnOption();
 
     @Mixin
+    private GroupOptions groups = new GroupOptions();
+
+    @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
 
     @Override
@@ -112,7 +115,7 @@ final class PlanCommand implements Runnable {
         if (connection.namesDeployment()) {
             throw Failure.badInput("--server and --kubectl require --fleet; files are planned on this machine");
         }
-        List<InputFile> inputs = columns.files(files);
+        List<InputFile> inputs = columns.files(files, null, groups.choices());
         List<InputFile> overlay = releases == null ? List.of() : List.of(InputFile.of(releases));
         ReportOutputs.requireApart(wanted, inputs);
         ReportOutputs.requireApart(wanted, overlay);

@@ -224,8 +224,8 @@ final class SetupOptions {
         if (hotpatching == null) {
             Messages.print(
                     folded
-                            ? "unless your files say so, add --hotpatching yes or no; otherwise hotpatch months bring no update"
-                            : "unless your files say whether hotpatching is enabled in Azure, run init again with --hotpatching yes or no; a server for which that is unknown gets no update in hotpatch months");
+                            ? "unless your files say so, add --hotpatching yes or no; otherwise a server may restart every month"
+                            : "unless your files say whether hotpatching is enabled in Azure, run init again with --hotpatching yes or no; a server for which that is unknown gets what its update source offers, and may restart every month");
         }
         if (!proposal.withoutWitness().isEmpty()) {
             Messages.print("the witness of %s is unknown; add --witness %s=cloud, disk, none or file-share:SERVER"
@@ -254,9 +254,6 @@ final class SetupOptions {
         if (hasProposals(proposal)) {
             Messages.print("warning: the questions above are open; to give the proposed answers, run: "
                     + again(arguments, List.of(output.standardOutput() ? "" : "--force", "--accept-proposals")));
-        } else if (proposal.proposedGroups().stream().anyMatch(GroupProposal::awaitsAcceptance)) {
-            Messages.print("warning: the servers of a proposed group may restart together; to add these groups, run: "
-                    + again(arguments, List.of(output.standardOutput() ? "" : "--force", "--accept-proposals")));
         }
         if (!hasProposals(proposal) && !proposal.questions().isEmpty()) {
             Messages.print("warning: the questions above are open; run init again with --force and their options");
@@ -270,7 +267,8 @@ final class SetupOptions {
         if (groups.isEmpty()) {
             return;
         }
-        Messages.print("groups that take turns; choose with --accept-group NAME or --decline-group NAME");
+        Messages.print(
+                "proposed groups take turns, and possible ones do not; to change that, add --decline-group NAME or --accept-group NAME");
         Messages.printTable(groups.stream()
                 .limit(most)
                 .map(group -> "  " + MappingLines.oneLine(group.line()))
@@ -428,7 +426,7 @@ final class SetupOptions {
                             approval,
                             answer(hotpatching),
                             pace,
-                            new ServiceAnswers(witnesses, rolesApart, accepts))
+                            new ServiceAnswers(witnesses, rolesApart))
                     .proposeOrDescribe(
                             sources,
                             new FleetSetup.Context(vendor, Instant.now(), name -> Optional.empty()),

@@ -39,12 +39,9 @@ record OtherUpdatesCheck(JsonApi patch, Supplier<Catalogue> catalogue) {
             if (policy.path("installer").asText().equalsIgnoreCase(Policy.Installer.EXTERNAL.name())) {
                 return List.of(Finding.skipped(CHECK, fleet + ": another tool installs the updates.", ""));
             }
-            String report = Policy.OtherUpdates.REPORT.name();
-            if (policy.path("otherUpdates").asText(report).equalsIgnoreCase(report)) {
-                findings.add(Finding.warning(
-                        CHECK,
-                        fleet + ": nobody installs the security updates of .NET; Hotfleet only lists them.",
-                        "Set `otherUpdates: with-restart` in the fleet's policy."));
+            if (policy.path("otherUpdates").asText().equalsIgnoreCase(Policy.OtherUpdates.REPORT.name())) {
+                findings.add(Finding.skipped(
+                        CHECK, fleet + ": by its policy, Hotfleet only lists the security updates of .NET.", ""));
             }
             FleetOverview overview = Responses.read(patch.get(path + "/overview"), FleetOverview.class);
             if (overview.security().unattended() > 0) {

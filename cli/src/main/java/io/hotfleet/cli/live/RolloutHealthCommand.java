@@ -111,7 +111,8 @@ final class RolloutHealthCommand extends LiveCommand {
         } else if (health.verdict() == HealthVerdict.UNHEALTHY) {
             Terminal.line("");
             if (!health.holds()) {
-                Terminal.line("The policy only warns. With 'healthFindings: hold', findings hold or stop a rollout.");
+                Terminal.line(
+                        "These findings do not hold the rollout, because the policy states 'healthFindings: warn'.");
             }
             RolloutAdvice advice = RolloutAdvice.read(fleet, rollout);
             health.suspects().stream()

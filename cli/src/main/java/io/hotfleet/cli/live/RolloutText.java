@@ -224,7 +224,7 @@ final class RolloutText {
                     ring.done() + "/" + ring.machines(),
                     ring.failed(),
                     ring.unhealthy(),
-                    Objects.toString(plan.failuresMax(), plan.autoGate() ? "auto" : "none"),
+                    Objects.toString(plan.failuresMax(), "auto"),
                     Terminal.time(plan.opens()));
         }
         return table;

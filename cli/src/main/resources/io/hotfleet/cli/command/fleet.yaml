@@ -20,7 +20,9 @@ defaults:
   # The zone is a name such as Europe/Berlin or W. Europe Standard Time.
   window: {day: saturday, start: "22:00", hours: 6, zone: UTC}
 
-  # A fact that you leave out is assumed to pass. Uncomment those that you know, or write "unknown".
+  # A prerequisite that you leave out is unknown. "enabled" states that hotpatching is switched on in Azure, and that the
+  # omitted prerequisites are met; "disabled" states that there is no licence. Uncomment what you know.
+  # hotpatching: enabled
   # firmware: uefi-secure-boot      # or uefi, bios
   # vbs: running                    # or configured, off (virtualization-based security)
   # arc: connected                  # or disconnected, none (the Azure Arc agent)
@@ -60,19 +62,24 @@ neverTogether:
 # order:
 #   - {first: [sql-01], then: ["web-*"]}
 
+# Without a policy, pilots of each role get an update a day before the rest, and a rollout stops when it does harm.
 policy:
   # A ring opens when the one before has finished and soaked. Shares are cumulative; docs/rings.md has the details.
   rings:
     - {name: test, machines: ["test-*"], soak: 1d}
-    - {name: pilot, share: 5%, perRole: 1, soak: 2d}          # at least one machine of each role
+    - {name: pilot, share: 5%, perRole: 1}                    # at least one machine of each role
     - {name: broad, share: 100%, batch: 50%, batchSoak: 1h}   # half of the ring at a time
-  failureGate: auto                 # a bad update stops the rollout, a server's own trouble does not; or {number: 0}, {share: 1%}
-  healthFindings: hold              # also hold it if updated machines behave worse than the others; or warn
-  clusterSoak: 30m                  # between two nodes of a cluster
-  whenLate: continue                # a late server in production does not cost a later ring its month; or wait
-  ifRestartNeeded: fall-back        # a machine that cannot take the hotpatch gets the cumulative update; or hold
-  otherUpdates: with-restart        # .NET security updates come with the next update that restarts; or install, or report
-  knownIssues: warn                 # or hold, to skip a release on the machines that its known issue affects
+
+  # These show the defaults. State one only to change it.
+  # clusterSoak: 30m                # between two nodes of a cluster; it shrinks by itself only if you leave it out
+  # healthFindings: hold            # hold a rollout if updated machines behave worse than the others; or warn
+  # whenLate: continue              # a late server in production does not cost a later ring its month; or wait
+  # ifRestartNeeded: fall-back      # a machine that cannot take the hotpatch gets the cumulative update; or hold
+  # otherUpdates: with-restart      # .NET security updates come with the next update that restarts; or install, or report
+  # knownIssues: warn               # or hold, to skip a release on the machines that its known issue affects
+
+  # These are off unless you state them.
+  # failureGate: {number: 0}        # stop at a fixed number or share of failures, even if they are a server's own trouble
   # hotpatchWindow: "mon-fri 18:00-23:00 UTC"   # hotpatches need no restart, and may also use these hours (docs/pace.md)
 
   # These apply only to the live fleet. If you delete one of these lines, "hotfleet apply" keeps its live value.

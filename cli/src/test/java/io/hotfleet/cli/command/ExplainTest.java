@@ -57,6 +57,7 @@ class ExplainTest {
     void tellsTheKnownIssuesOfWhatIsInstalled(@TempDir Path folder) throws IOException {
         Path fleet = Files.writeString(folder.resolve("farm.yaml"), """
                 fleet: farm
+                defaults: {hotpatching: enabled}
                 servers:
                   - {name: rds-1, kb: KB5122871, roles: [rds]}
                   - {name: rds-2, kb: KB5122871, roles: [rds], updateSource: wsus}

@@ -30,7 +30,7 @@ class FirstScreenTest {
         Files.writeString(folder.resolve("fleet.yaml"), """
                 fleet: mixed
                 zone: Europe/Berlin
-                defaults: {window: "saturday 22:00 6h"}
+                defaults: {window: "saturday 22:00 6h", hotpatching: enabled}
                 servers:
                   - {name: "old-[01-20]", product: windows-server-2019, firmware: unknown, vbs: unknown, roles: [erp]}
                   - {name: "app-[01-18]", product: windows-server-2022, vbs: off, roles: [file-server]}
@@ -83,13 +83,13 @@ class FirstScreenTest {
                 .hasSizeLessThanOrEqualTo(250);
         assertThat(lines)
                 .anyMatch(line -> line.contains("share the ring"))
-                .anyMatch(line -> line.contains("will miss a first window") && line.contains("NF-HV03"));
+                .anyMatch(line -> line.contains("will miss a first window") && line.contains("NF-BKP01"));
         assertThat(String.join("\n", lines))
                 .contains("0-Pilot (6)", "NF-SCADA01", "Not in payroll week", "(NF-BKP01)", "next, run")
                 .doesNotContain("Next openings", "NF-WEB01");
         assertThat(initOnTerminal("--all"))
                 .anyMatch(line -> line.contains("Next openings"))
-                .anyMatch(line -> line.contains("Updated on") && line.contains("NF-HV03"))
+                .anyMatch(line -> line.contains("Updated on") && line.contains("NF-BKP01"))
                 .anyMatch(line -> line.contains("change the window"))
                 .as("a second remedy for those windows")
                 .noneMatch(line -> line.contains("To make room") || line.contains("To avoid the wait"));

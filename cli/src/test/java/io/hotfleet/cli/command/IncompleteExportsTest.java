@@ -28,7 +28,7 @@ class IncompleteExportsTest {
 
     @Test
     void fleetFileKeepsItsDefaultKb() throws IOException {
-        String fleet = file("fleet.yaml", "servers: [{name: a, vbs: off}, b]");
+        String fleet = file("fleet.yaml", "defaults: {hotpatching: enabled}\nservers: [{name: a, vbs: off}, b]");
 
         assertThat(text("check", fleet, DAY, "--csv=-")).contains("WAIT_FOR_BASELINE");
         assertThat(text("explain", "b", fleet, DAY))

@@ -46,7 +46,7 @@ class InitTest {
         assertThat(written.exitCode()).isZero();
         assertThat(written.err()).noneMatch(line -> line.contains("question"));
         assertThat(written.err())
-                .anyMatch(line -> line.endsWith("accepted group names.web: WEB01, WEB02 (similar names)"));
+                .anyMatch(line -> line.endsWith("proposed group names.web: WEB01, WEB02 (similar names)"));
         assertThat(run("rehearse", file, table, "--next").out())
                 .contains("Hotpatching saves", "14 of 15 servers can be hotpatched");
         assertThat(stress.exitCode()).isOne();
@@ -78,7 +78,7 @@ class InitTest {
                 run("init", with, "--zone=UTC", window, "--hotpatching=no", "--accept-proposals", "--from", table);
 
         assertThat(String.join("\n", written.err()))
-                .contains("accepted group names.", "possible group names.srv:", "possible group names.app:");
+                .contains("proposed group names.", "possible group names.srv:", "possible group names.app:");
         assertThat(nights(with, table)).hasSize(700).isEqualTo(nights(without, table));
         assertThat(run("stress", with, table, "--fail").exitCode()).isZero();
     }
@@ -338,7 +338,7 @@ class InitTest {
                 .contains("extraWindow", "mon-fri 18:00-23:00")
                 .doesNotContain("web-1");
         assertThat(run("plan", file.toString(), table, "--month=2027-01").out().replace('\n', ' '))
-                .contains("all after 4.1 days");
+                .contains("all after 4.2 days");
     }
 
     @Test

@@ -34,7 +34,7 @@ class PlanCommandTest {
                         "5 of 5 servers, with 5 restarts",
                         "assumes approval",
                         "Not approved yet: 2026-10-windows-server-2025",
-                        "yes Sat 17 Oct 2026, 23:30-00:03 Europe/Berlin",
+                        "yes Sat 17 Oct 2026, 23:30-00:28 Europe/Berlin",
                         "role erp has no pilot",
                         "2026-11-10, overtakes ring broad");
     }
@@ -49,6 +49,7 @@ class PlanCommandTest {
     @Test
     void anEarlyStartIsShownWithThePreviousEveningButKeepsItsNight() throws IOException {
         Path file = Files.writeString(folder.resolve("early.yaml"), """
+                policy: {rings: [{name: all, share: 100%}]}
                 servers:
                   - {name: early, window: "sunday 01:00-05:00 Europe/Berlin"}
                   - {name: late, window: "sunday 22:00-04:00 Europe/Berlin"}
@@ -75,10 +76,10 @@ class PlanCommandTest {
                         "erp broad true 2026-11-14T22:30:00Z 2026-11-14",
                         "lost broad true 2026-11-14T22:30:00Z 2026-11-14",
                         "sql-1 broad true 2026-11-14T22:30:00Z 2026-11-14",
-                        "sql-2 broad true 2026-11-14T23:04:00Z 2026-11-14");
+                        "sql-2 broad true 2026-11-14T23:59:00Z 2026-11-14");
         assertThat(plan("--month=2026-10", "--csv=-").out())
                 .hasLineCount(6)
-                .contains(",2026-10-17T21:30:00Z,2026-10-17T22:03:00Z,Europe/Berlin,2026-10-17T23:30,");
+                .contains(",2026-10-17T21:30:00Z,2026-10-17T22:28:00Z,Europe/Berlin,2026-10-17T23:30,");
     }
 
     @Test
@@ -114,7 +115,7 @@ class PlanCommandTest {
     void itWarnsOfThePastOfSplitClustersAndOfGroupsThatAreHotpatchedAtOnce() throws IOException {
         Path file = Files.writeString(folder.resolve("risky.yaml"), """
     defaults: {kb: up-to-date, window: {day: saturday, start: "22:00", hours: 2}}
-    policy: {clusterSoak: 3h}
+    policy: {clusterSoak: 3h, rings: [{name: all, share: 100%}]}
     clusters: [{name: hv, nodes: 2, witness: cloud}]
     servers: [dc-1, dc-2]
     neverTogether: [{name: dcs, machines: [dc-1, dc-2]}]
@@ -122,7 +123,12 @@ class PlanCommandTest {
 
         assertThat(InProcess.run("plan", file.toString(), "--month=2025-02", "--json=-")
                         .out())
-                .contains("begins in the past", "shorten the soak times: hv", "would separate: dc-1, dc-2");
+                .contains("begins in the past", "shorten the soak times: hv");
+
+        Files.writeString(file, Files.readString(file).replace("3h", "0m"));
+        assertThat(InProcess.run("plan", file.toString(), "--month=2025-02", "--json=-")
+                        .out())
+                .contains("would separate: dc-1, dc-2");
     }
 
     @Test

@@ -23,7 +23,8 @@ class WorkListTest {
     void theHeadlineOfBareNamesStatesWhatWasAssumed() throws IOException {
         String fleet = file("fleet.yaml", "fleet: x\nservers: [a, b]");
 
-        assertThat(text("check", fleet, DAY))
+        assertThat(text("check", fleet, DAY)).contains("None of the 2 servers is known to be ready");
+        assertThat(text("check", file("stated.yaml", "defaults: {hotpatching: enabled}\nservers: [a, b]"), DAY))
                 .contains("All 2 servers can be hotpatched on 2025-10-20. For 2 of 2 servers, these facts are assumed"
                         + " to pass because no file specifies them: product, edition, platform, osBuild, firmware,"
                         + " vbs, hotPatchTable, arc, subscription, licence, optIn, updateSource, kb.");
@@ -41,7 +42,7 @@ class WorkListTest {
         assertThat(json("check", fleet, DAY, "--json=-")
                         .at("/eligibility/assumed")
                         .toString())
-                .isEqualTo("{\"machines\":2,\"facts\":{\"vbs\":1,\"kb\":1}}");
+                .isEqualTo("{\"machines\":1,\"facts\":{\"kb\":1}}");
         assertThat(text("check", GRAPH, DAY)).doesNotContain("assumed to pass");
     }
 

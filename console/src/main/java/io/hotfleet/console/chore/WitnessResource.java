@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
 class WitnessResource {
-    static final List<String> WITNESSES = List.of("none", "disk", "file-share", "cloud");
+    static final List<String> WITNESSES = List.of("unknown", "none", "disk", "file-share", "cloud");
 
     private final Edits edits;
     private final FleetServices services;

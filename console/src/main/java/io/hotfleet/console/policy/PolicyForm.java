@@ -6,11 +6,9 @@ import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.SettingType;
-import io.hotfleet.rest.ProblemException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 record PolicyForm(
         String version,
         Map<String, String> settings,
-        boolean failuresAuto,
         String failuresMax,
         String failuresPercent,
         boolean shortSoak,
@@ -30,12 +27,11 @@ record PolicyForm(
     private static final FailureGate NO_LIMIT = new FailureGate(null, null);
 
     static PolicyForm of(Policy policy, String version) {
-        FailureGate gate = Objects.requireNonNullElse(policy.failureGate(), NO_LIMIT);
+        FailureGate gate = policy.failureLimit().orElse(NO_LIMIT);
         return new PolicyForm(
                 version,
                 shown().collect(Collectors.toMap(PolicySetting::key, setting -> SettingField.text(setting, policy))),
-                gate.isAuto(),
-                gate.isAuto() ? "" : plain(gate.number()),
+                plain(gate.number()),
                 plain(gate.sharePercent()),
                 policy.soakWarning().isPresent(),
                 RingsForm.of(policy));
@@ -48,7 +44,6 @@ record PolicyForm(
                 shown().filter(setting -> fields.has(setting.key()) || setting.type() instanceof SettingType.Flag)
                         .map(PolicySetting::key)
                         .collect(Collectors.toMap(key -> key, fields::text)),
-                fields.has("failuresAuto"),
                 fields.text("failuresMax"),
                 fields.text("failuresPercent"),
                 false,
@@ -69,19 +64,12 @@ record PolicyForm(
                 Fields.decimal("/failuresPercent", failuresPercent)
                         .map(BigDecimal::doubleValue)
                         .orElse(null));
-        if (failuresAuto) {
-            if (!gate.equals(NO_LIMIT)) {
-                throw ProblemException.invalid(
-                        gate.number() == null ? "/failuresPercent" : "/failuresMax",
-                        "must be empty while the failure limit is automatic");
-            }
-            gate = FailureGate.AUTO;
-        }
+        FailureGate withoutLimit = current.failureLimit().isPresent() ? null : current.failureGate();
         Map<String, String> renamed = rings.newNames(current);
         return Policy.of(setting -> settings.containsKey(setting.key())
                         ? SettingField.entered(setting, settings.get(setting.key()))
                         : setting.setIn(current))
-                .with(PolicySetting.FAILURE_GATE, gate.equals(NO_LIMIT) ? null : gate)
+                .with(PolicySetting.FAILURE_GATE, gate.equals(NO_LIMIT) ? withoutLimit : gate)
                 .with(PolicySetting.EXTRA_WINDOWS, rings.enteredExtraWindows(current))
                 .with(PolicySetting.RINGS, rings.enteredRings(current))
                 .with(PolicySetting.ORDER, rings.enteredOrder(current))

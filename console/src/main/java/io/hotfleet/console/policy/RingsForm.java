@@ -182,7 +182,7 @@ record RingsForm(List<Row> rows, List<OrderRow> order) {
                 Fields.decimal("/rings/share", row.share())
                         .map(BigDecimal::doubleValue)
                         .orElse(0.0),
-                Fields.minutes("/rings/soak", row.soak()).orElse(0),
+                Fields.minutes("/rings/soak", row.soak()).orElse(null),
                 entered(row.machines(), before.machines()),
                 entered(row.roles(), before.roles()),
                 before.assigned(),

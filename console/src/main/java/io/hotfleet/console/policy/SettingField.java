@@ -42,7 +42,8 @@ public record SettingField(
         String example =
                 switch (setting.type()) {
                     case SettingType.Texts texts -> texts.example();
-                    case SettingType.Minutes() -> "30m, 12h, 2d";
+                    case SettingType.Minutes() ->
+                        setting.fallback() instanceof Integer minutes ? Fields.duration(minutes) : "30m, 12h, 2d";
                     case SettingType.Schedule() -> "mon-fri 18:00-23:00";
                     default -> "";
                 };
@@ -56,8 +57,10 @@ public record SettingField(
 
     /// What [#entered] reads back.
     static String text(PolicySetting<?> setting, Policy policy) {
-        return switch (setting.inEffect(policy)) {
-            case Integer minutes when setting.type() instanceof SettingType.Minutes -> Fields.duration(minutes);
+        // The default of a duration can differ from stating it, so the field stays empty.
+        boolean isDuration = setting.type() instanceof SettingType.Minutes;
+        return switch (isDuration ? setting.setIn(policy) : setting.inEffect(policy)) {
+            case Integer minutes when isDuration -> Fields.duration(minutes);
             case List<?> lines -> lines.stream().map(String::valueOf).collect(Collectors.joining("\n"));
             case null -> "";
             case Object value -> PolicyForm.plain(value);

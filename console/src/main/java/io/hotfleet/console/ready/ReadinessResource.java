@@ -29,6 +29,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Set;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.client.api.ClientMultipartForm;
@@ -139,7 +140,7 @@ class ReadinessResource {
                 firstUpdate.exception(fleet).isPresent(),
                 counts.contact().never(),
                 prerequisites.clusters(fleet).items().stream()
-                        .filter(cluster -> cluster.witness().equals("none")
+                        .filter(cluster -> Set.of("none", "unknown").contains(cluster.witness())
                                 && cluster.nodes().size() % 2 == 0)
                         .map(ClusterView::cluster)
                         .toList(),

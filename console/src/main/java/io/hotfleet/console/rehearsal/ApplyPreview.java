@@ -7,7 +7,6 @@ import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
-import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.Message;
 import java.nio.charset.StandardCharsets;
@@ -70,14 +69,6 @@ public record ApplyPreview(ApplyResult result, List<Change> listed) {
                 .toList();
     }
 
-    /// The console gives a new fleet its failure limit.
-    public List<Message> missing() {
-        return result.review().missing().stream()
-                .map(FleetProblem.Text::words)
-                .filter(words -> !(result.created() && words.is(ChangeText.LACKS_GATE)))
-                .toList();
-    }
-
     /// Without what only records the changes of machines, unless nothing else changes.
     public List<Difference> differences() {
         List<Difference> all = listed.stream()
@@ -116,14 +107,9 @@ public record ApplyPreview(ApplyResult result, List<Change> listed) {
                 .toList();
     }
 
-    /// Without those that are shown first. The review also knows the groups that the files omit.
+    /// Without those that are shown first.
     public List<Diagnostic> warnings() {
-        return result.diagnostics().stream()
-                .filter(one -> !one.comesFirst()
-                        && (result.simulated()
-                                || (one.code() != DiagnosticCode.DOMAIN_CONTROLLERS_NOT_GROUPED
-                                        && one.code() != DiagnosticCode.OTHER_UPDATES_NOT_INSTALLED)))
-                .toList();
+        return result.diagnostics().stream().filter(one -> !one.comesFirst()).toList();
     }
 
     boolean isConfirmedBy(List<String> keys) {

@@ -11,15 +11,12 @@ public record GroupChoice(GroupProposal offered, boolean checked) {
 
     /// A box that the user has seen stays as it was left.
     ///
-    /// @param preselects false when applying, because no group is added unseen
+    /// @param preselects false when applying, because a box that the user has not seen gives no answer
     static List<GroupChoice> of(List<GroupProposal> proposals, GroupAnswers given, boolean preselects) {
         return proposals.stream()
                 .filter(group -> preselects || given.mentions(group.name()))
                 .map(group -> new GroupChoice(
-                        group,
-                        given.mentions(group.name())
-                                ? given.accepts(group.name())
-                                : group.wasAccepted() || group.awaitsAcceptance()))
+                        group, given.mentions(group.name()) ? given.accepts(group.name()) : group.applies()))
                 .toList();
     }
 

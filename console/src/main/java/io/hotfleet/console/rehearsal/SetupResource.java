@@ -5,7 +5,6 @@ import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.page.Trouble;
-import io.hotfleet.console.policy.NewFleets;
 import io.hotfleet.console.session.Viewer;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
@@ -54,14 +53,12 @@ class SetupResource {
     private final AppliedFiles patch;
     private final Rollouts rollouts;
     private final Inventory inventory;
-    private final NewFleets newFleets;
     private final PracticeFleets practice;
 
     SetupResource(
             @RestClient AppliedFiles patch,
             @RestClient Rollouts rollouts,
             @RestClient Inventory inventory,
-            NewFleets newFleets,
             PracticeFleets practice,
             Viewer viewer) {
         this.viewer = viewer;
@@ -69,7 +66,6 @@ class SetupResource {
         this.patch = patch;
         this.rollouts = rollouts;
         this.inventory = inventory;
-        this.newFleets = newFleets;
     }
 
     /// What both screens show.
@@ -206,7 +202,7 @@ class SetupResource {
         if (!applies || !shown.isConfirmedBy(form.accepted)) {
             return page(new PreviewStep(upload, proposal, shown, newServers, groups, Rejection.NONE, applies));
         }
-        ApplyResult applied = newFleets.withGate(patch.apply(form.apply(upload.fleet(), proposal, answers, false)));
+        ApplyResult applied = patch.apply(form.apply(upload.fleet(), proposal, answers, false));
         // New servers need agents, and perhaps still an answer about hotpatching.
         boolean needsSetup = applied.created()
                 || !applied.unanswered().isEmpty()

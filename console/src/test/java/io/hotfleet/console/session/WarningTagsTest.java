@@ -46,7 +46,6 @@ class WarningTagsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             PLAN_ONE_RING | only one ring
-            OTHER_UPDATES_NOT_INSTALLED | install with the next restart
             DEADLINE_BEFORE_RESTART | its deadline on &lt;b&gt;, web-2.
             WINDOW_OMITS_OTHER_UPDATES | Lengthen it to [minutes] minutes
             """)
@@ -61,7 +60,6 @@ class WarningTagsTest {
     @CsvSource(delimiter = '|', textBlock = """
             WITNESS_HOST_NOT_SPECIFIED | [cluster]: the host
             WITNESS_HOST_NOT_MANAGED | [cluster]: the witness host [host] is
-            DOMAIN_CONTROLLERS_NOT_GROUPED | as the others: &lt;b&gt;, web-2.
             """)
     void aWarningAboutAServiceNamesItsPage(String code, String expected) {
         assertThat(render("warning", "en", code))

@@ -13,7 +13,8 @@ public record RingSchedule(Instant at, List<ScheduledRing> rings) {
     /// @param name null where the policy gives none
     /// @param opens null while a ring before it is not through, or has not passed its health check
     /// @param soakLeftMinutes until it opens, 0 once it has; null with `opens`
-    /// @param failuresMax one more stops the rollout; null without a failure gate, and with the automatic one
+    /// @param failuresMax one more stops the rollout; null if only the automatic rules apply
+    /// @param autoGate always true, because the automatic rules always apply
     public record ScheduledRing(
             int ring,
             @Nullable String name,

@@ -15,6 +15,7 @@ import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.lint.LintReport;
 import io.hotfleet.inventory.lint.Sarif;
+import io.hotfleet.inventory.merge.OmittedFacts;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.report.Document;
 import io.hotfleet.report.Format;
@@ -50,12 +51,13 @@ public final class Assessments {
 
     /// Merges the files into a fleet of at least one machine.
     public Fleet fleet(List<Source> sources, boolean strict) {
-        return evidence(sources, strict, List.of()).fleet();
+        return evidence(sources, strict, List.of(), OmittedFacts.PASS_IN_FLEET_FILES)
+                .fleet();
     }
 
     /// Which machines can be hotpatched at an instant, what blocks the others, and how to fix it.
     public CheckReport check(List<Source> sources, boolean strict, Instant at) {
-        Fleet read = fleet(sources, strict);
+        Fleet read = evidence(sources, strict, List.of(), OmittedFacts.UNKNOWN).fleet();
         Fleet recognised = InstalledBuilds.recognised(read, vendor.catalogue(), at);
         Fleet fleet =
                 recognised.with(recognised.machines(), new OpenIssues(vendor.catalogue()).warnings(read, recognised));
@@ -90,7 +92,8 @@ public final class Assessments {
             throw new InvalidInput(
                     "/machines", "has " + machines.size() + " names; specify 1 to " + EXPLAINED_MACHINES_MAX);
         }
-        return Explainer.explain(evidence(sources, strict, machines), machines, vendor.catalogue(), at);
+        return Explainer.explain(
+                evidence(sources, strict, machines, OmittedFacts.UNKNOWN), machines, vendor.catalogue(), at);
     }
 
     /// Whether each machine has the security updates of the latest month.
@@ -145,8 +148,8 @@ public final class Assessments {
                 List.of());
     }
 
-    private Evidence evidence(List<Source> sources, boolean strict, List<String> machines) {
-        Evidence evidence = FleetReader.evidence(sources, strict, vendor, machines);
+    private Evidence evidence(List<Source> sources, boolean strict, List<String> machines, OmittedFacts omitted) {
+        Evidence evidence = FleetReader.evidence(sources, strict, vendor, machines, omitted);
         if (evidence.fleet().machines().isEmpty()) {
             throw new FleetInvalid("The files do not describe any machine");
         }

@@ -32,10 +32,7 @@ public final class InstallerWarnings {
 
     public static List<Diagnostic> of(Fleet fleet, Assessment assessment, Policy policy) {
         List<Diagnostic> warnings = new ArrayList<>();
-        if (policy.installer() != Policy.Installer.EXTERNAL && !policy.installsOtherUpdates()) {
-            warnings.add(Diagnostic.of(DiagnosticCode.OTHER_UPDATES_NOT_INSTALLED));
-        }
-        if (policy.installsOtherUpdates() && policy.otherUpdates() == Policy.OtherUpdates.WITH_RESTART) {
+        if (policy.addsOtherUpdatesToRestarts()) {
             warnings.addAll(shortWindows(fleet, assessment, policy));
         }
         // The bypass flag of a VM's export is what the portal calls Customer Managed Schedules.

@@ -47,7 +47,9 @@ class AdviceTest {
         assertThat(List.of(aCase("systeminfo.csv"), csv("web-1", "web-2")))
                 .map(file -> check(NOVEMBER, file).workList().getFirst().command())
                 .allMatch(command -> command.contains("Collect-HotfleetInventory.ps1"));
-        assertThat(check(NOVEMBER, text("f.yaml", "servers: [{name: a, vbs: unknown}]"))
+        assertThat(check(
+                                NOVEMBER,
+                                text("f.yaml", "defaults: {hotpatching: enabled}\nservers: [{name: a, vbs: unknown}]"))
                         .workList())
                 .noneMatch(item -> item.remedy().equals("COLLECT_INVENTORY"));
     }
@@ -61,7 +63,7 @@ class AdviceTest {
                 "Asset,Kind,Owner\nweb-1,Server,IT\nnb-1,Laptop,IT",
                 "Name,Version,Vendor\nweb-1,2,Contoso",
                 "Name,Publisher\nweb-1,IT",
-                "ComputerName,VMName\nhv-1,web-1\nhv-1,web-2",
+                "ComputerName,VMName\nhv-1,web-1\nhv-1,mail",
                 "name,cluster\nweb-1,yes",
                 "name,window\nweb-1,at night",
                 "name,Software\nweb-1,Windows Server 2025",

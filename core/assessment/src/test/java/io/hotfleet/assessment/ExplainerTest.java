@@ -12,6 +12,7 @@ import io.hotfleet.domain.eligibility.Step;
 import io.hotfleet.domain.message.CheckText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.merge.OmittedFacts;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.report.TextReport;
@@ -314,7 +315,11 @@ class ExplainerTest {
 
     private static List<Explanation> explain(Catalogue catalogue, Instant at, List<String> names, Source... files) {
         return Explainer.explain(
-                FleetReader.evidence(List.of(files), false, VendorFiles.shipped(), names), names, catalogue, at);
+                FleetReader.evidence(
+                        List.of(files), false, VendorFiles.shipped(), names, OmittedFacts.PASS_IN_FLEET_FILES),
+                names,
+                catalogue,
+                at);
     }
 
     private static Fact fact(Explanation one, String name) {

@@ -63,7 +63,9 @@ class PatchLevelsTest {
     }
 
     private static List<Source> file(String facts) {
-        byte[] yaml = "servers: [{name: a, %s}]".formatted(facts).getBytes(StandardCharsets.UTF_8);
+        byte[] yaml = "defaults: {hotpatching: enabled}\nservers: [{name: a, %s}]"
+                .formatted(facts)
+                .getBytes(StandardCharsets.UTF_8);
         return List.of(new Source("fleet.yaml", () -> new ByteArrayInputStream(yaml)));
     }
 }

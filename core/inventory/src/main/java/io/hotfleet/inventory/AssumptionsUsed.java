@@ -44,7 +44,7 @@ public final class AssumptionsUsed {
         if (used.missedBaseline() != null) {
             spelt.put("missedBaseline", PolicySetting.word(used.missedBaseline()));
         }
-        spelt.put("clusterSoak", Durations.spelled(used.clusterSoakMinutes() * 60));
+        spelt.put("clusterSoak", Durations.spelled(used.clusterSoak() * 60));
         for (PolicySetting<Integer> deadline : List.of(PolicySetting.DEADLINE, PolicySetting.EXPLOITED_DEADLINE)) {
             Optional.ofNullable(deadline.setIn(used))
                     .ifPresent(minutes -> spelt.put(deadline.key(), Durations.spelled(minutes * 60)));
@@ -74,7 +74,7 @@ public final class AssumptionsUsed {
         spelt.put("share", ring.sharePercent() == 0 ? null : percent(ring.sharePercent()));
         spelt.put("perRole", ring.perRole());
         spelt.put("pilot", ring.pilot());
-        spelt.put("soak", Durations.spelled(ring.soakMinutes() * 60));
+        spelt.put("soak", Durations.spelled(ring.soak() * 60));
         spelt.put("batch", ring.batchPercent() == null ? null : percent(ring.batchPercent()));
         spelt.put(
                 "batchSoak", ring.batchSoakMinutes() == null ? null : Durations.spelled(ring.batchSoakMinutes() * 60));

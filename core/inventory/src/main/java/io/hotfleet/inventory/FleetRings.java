@@ -3,7 +3,9 @@ package io.hotfleet.inventory;
 import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.windows.MachineRole;
@@ -45,14 +47,16 @@ public final class FleetRings {
         List<RingUnit> units = new ArrayList<>();
         Map<String, Integer> clusters = new HashMap<>();
         Map<Facts, List<String>> roles = new HashMap<>();
+        Map<Window, MaintenanceWindow> windows = new HashMap<>();
         for (int i = 0; i < unitOf.length; i++) {
             Machine machine = machines.get(i);
             boolean node = machine.cluster() != null;
             unitOf[i] = node ? clusters.computeIfAbsent(machine.cluster(), absent -> units.size()) : units.size();
             if (unitOf[i] == units.size()) {
-                // Windows decide only the batches.
+                MaintenanceWindow window =
+                        machine.window() == null ? null : windows.computeIfAbsent(machine.window(), Window::resolve);
                 units.add(new RingUnit(
-                        node ? machine.cluster() : machine.name(), node, new ArrayList<>(1), null, RingUnit.NEW));
+                        node ? machine.cluster() : machine.name(), node, new ArrayList<>(1), window, RingUnit.NEW));
             }
             units.get(unitOf[i])
                     .servers()

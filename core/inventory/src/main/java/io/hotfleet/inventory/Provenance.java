@@ -27,12 +27,24 @@ public record Provenance(
         Stated stated,
         List<GroupProposal> proposedGroups) {
     public static final Provenance NONE = new Provenance(
-            0, Map.of(), Map.of(), Map.of(), Set.of(), new Stated(true, Set.of(), Set.of(), Set.of()), List.of());
+            0,
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            Set.of(),
+            new Stated(true, Set.of(), Set.of(), Set.of(), Map.of()),
+            List.of());
 
     /// The sets name the clusters for which a file states that setting. The others have its default.
     ///
     /// @param fleetFile false if all files are tables or exports
-    public record Stated(boolean fleetFile, Set<String> witnesses, Set<String> roles, Set<String> votes) {}
+    /// @param outsideShares by cluster, the server of its file-share witness if that is not in the fleet
+    public record Stated(
+            boolean fleetFile,
+            Set<String> witnesses,
+            Set<String> roles,
+            Set<String> votes,
+            Map<String, String> outsideShares) {}
 
     public Target target(String machine) {
         Target known = inAzure.get(machine);

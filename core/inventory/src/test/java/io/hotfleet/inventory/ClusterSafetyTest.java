@@ -4,7 +4,6 @@ import static io.hotfleet.domain.diagnostic.DiagnosticCode.AVAILABILITY_GROUPS;
 import static io.hotfleet.domain.diagnostic.DiagnosticCode.CLUSTER_NAME_DIFFERS;
 import static io.hotfleet.domain.diagnostic.DiagnosticCode.CLUSTER_SETTINGS_ASSUMED;
 import static io.hotfleet.domain.diagnostic.DiagnosticCode.CLUSTER_SETTING_CONFLICT;
-import static io.hotfleet.domain.diagnostic.DiagnosticCode.DOMAIN_CONTROLLERS_NOT_GROUPED;
 import static io.hotfleet.domain.diagnostic.DiagnosticCode.GROUP_MEMBERS_EXCLUDED;
 import static io.hotfleet.domain.diagnostic.DiagnosticCode.NODES_EXCLUDED;
 import static io.hotfleet.domain.diagnostic.DiagnosticCode.NODES_NOT_DECLARED;
@@ -320,19 +319,6 @@ class ClusterSafetyTest {
                 .extracting(Machine::cluster)
                 .containsOnly(fleet.clusters().getFirst().name());
         assertThat(codes(fleet)).isEqualTo(reported ? List.of(CLUSTER_NAME_DIFFERS) : List.of());
-    }
-
-    @Test
-    void reportsDomainControllersThatNoGroupKeepsApart() {
-        String servers = "servers: [{name: 'dc-[1-3]', roles: [domain-controller]}, web]\n";
-
-        assertThat(only(Sources.read(servers), DOMAIN_CONTROLLERS_NOT_GROUPED).machines())
-                .containsExactly("dc-1", "dc-2", "dc-3");
-        Fleet partly = Sources.read(
-                servers + "neverTogether: [{name: a, machines: [dc-1, dc-2]}, {name: b, machines: [dc-3, web]}]");
-        assertThat(only(partly, DOMAIN_CONTROLLERS_NOT_GROUPED).machines()).containsExactly("dc-3");
-        assertThat(Sources.read("servers: [{name: dc, roles: [dc]}]").diagnostics())
-                .isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.inventory.merge.OmittedFacts;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import java.util.List;
@@ -145,7 +146,8 @@ class DiagnosticsTest {
                 .collect(Collectors.joining());
         List<Source> table = List.of(Sources.text("t.csv", "name;product;build\n" + rows));
 
-        List<Diagnostic> diagnostics = FleetReader.evidence(table, false, VendorFiles.shipped(), List.of("m1100"))
+        List<Diagnostic> diagnostics = FleetReader.evidence(
+                        table, false, VendorFiles.shipped(), List.of("m1100"), OmittedFacts.UNKNOWN)
                 .fleet()
                 .diagnostics();
 

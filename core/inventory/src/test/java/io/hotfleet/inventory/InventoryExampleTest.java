@@ -3,6 +3,7 @@ package io.hotfleet.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.reader.FleetReader;
@@ -25,11 +26,12 @@ class InventoryExampleTest {
         Fleet written = FleetReader.read(List.of(Sources.example("inventory.yaml")));
         assertThat(imported)
                 .usingRecursiveComparison()
-                .ignoringFields("diagnostics", "inputMessages", "provenance", "clusters.states")
+                .ignoringFields("diagnostics", "inputMessages", "provenance", "clusters.states", "groups")
                 .withEqualsForType(
                         (Facts one, Facts other) -> withoutMeasurements(one).equals(withoutMeasurements(other)),
                         Facts.class)
                 .isEqualTo(written);
+        assertThat(imported.groups()).map(MachineGroup::name).containsExactly("names.web");
     }
 
     @Test

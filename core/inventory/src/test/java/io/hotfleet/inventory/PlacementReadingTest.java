@@ -42,7 +42,7 @@ class PlacementReadingTest {
             Name,Host~a1,big1~a2,big1            | runsOn big1 [a1, a2]
             Name,Site,Rack~a1,North,R1~a2,West,R1 | site North [a1]; site West [a2]; rack North R1 [a1]; rack West R1 [a2]
             Name,Site~a1,North~a2,North~b1,West  | ''
-            Name,Host~b1,big1~b2,big1            | ''
+            Name,Host~b1,big1~c2,big1            | ''
             Name,Host~a1,10.0.0.1~a2,10.0.0.2    | ''
             """)
     void otherColumnsAreProposedIfTheyCouldAffectAService(String table, String expected) {

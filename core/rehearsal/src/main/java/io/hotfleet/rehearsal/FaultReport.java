@@ -115,11 +115,7 @@ public record FaultReport(
 
     private String stopText(@Nullable Stop stop) {
         return stop == null
-                ? "never; rings with a soak time, "
-                        + (fault.stopsWindows()
-                                ? "policy.clusterSoak and policy.failureGate"
-                                : "pilots of each role and policy.healthFindings: hold")
-                        + " can stop it in time"
+                ? "never"
                 : "%s, %s: %s"
                         .formatted(
                                 time(stop.at()),

@@ -4,6 +4,7 @@ import io.hotfleet.assessment.Assessment;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
@@ -14,8 +15,10 @@ import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
+import io.hotfleet.planner.registry.ClusterEdit;
+import io.hotfleet.planner.topology.StatedCluster;
+import io.hotfleet.planner.topology.WitnessSource;
 import io.hotfleet.rehearsal.simulation.PlannerInput;
-import io.hotfleet.report.rehearsal.Caveats;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -43,20 +46,54 @@ public final class MonthPlan {
             List<Release> overlay,
             BooleanSupplier outOfTime) {
         RehearsalPlan prepared = prepare(files, month, seed, vendor, overlay);
-        return RunAhead.planNew(
-                        fleet(prepared), new PlanScope.Through(month), PlannerInput.restartingSoftly(files), outOfTime)
-                .with(Caveats.assumed(
-                                prepared.input().assessment().eligibility(),
-                                files.machines().size())
-                        .map(sentence -> Diagnostic.of(DiagnosticCode.PLAN_FACTS_ASSUMED))
-                        .stream()
-                        .toList())
+        InMemoryLiveFleet fleet = fleet(prepared);
+        files.clusters().stream()
+                .filter(cluster -> hasShareWithoutServer(cluster, files))
+                .forEach(cluster -> forgetWitnessHost(fleet, cluster));
+        return RunAhead.planNew(fleet, new PlanScope.Through(month), PlannerInput.restartingSoftly(files), outOfTime)
+                .with(assumedFacts(files))
+                .with(assumedWitnesses(files))
                 .with(files.events().isEmpty() ? List.of() : List.of(Diagnostic.of(DiagnosticCode.PLAN_EVENTS_IGNORED)))
                 .with(prepared.warnings().stream()
                         .filter(warning -> warning.code() == DiagnosticCode.RELEASE_UNUSED)
                         .toList())
                 .with(Assessment.sorted(prepared.input().assessment().diagnostics()))
                 .withPatchGroups(TableFindings.of(files.statedPolicy().tables()));
+    }
+
+    private static boolean hasShareWithoutServer(Cluster cluster, Fleet files) {
+        return cluster.witness().equals(StatedCluster.FILE_SHARE)
+                && cluster.witnessHost() == null
+                && cluster.witnessCluster() == null
+                && !files.provenance().stated().outsideShares().containsKey(cluster.name());
+    }
+
+    /// A rehearsal takes such a share to be out of reach, but the nodes of a live fleet would wait for its server.
+    private static void forgetWitnessHost(InMemoryLiveFleet fleet, Cluster cluster) {
+        new ClusterEdit(fleet)
+                .apply(
+                        cluster.name(),
+                        stored -> stored.withWitness(
+                                StatedCluster.FILE_SHARE, null, WitnessSource.STATED, stored.mode(), fleet.minute()));
+    }
+
+    private static List<Diagnostic> assumedFacts(Fleet files) {
+        boolean assumesPrerequisite = Gate.DECIDED_BY_FACTS.stream()
+                .map(Gate::fact)
+                .anyMatch(files.provenance().assumed()::containsKey);
+        return assumesPrerequisite ? List.of(Diagnostic.of(DiagnosticCode.PLAN_FACTS_ASSUMED)) : List.of();
+    }
+
+    /// An agent reports the witness before the first restart, so it delays nothing in a forecast.
+    private static List<Diagnostic> assumedWitnesses(Fleet files) {
+        List<String> nodes = files.clusters().stream()
+                .filter(cluster -> !cluster.hasWitness()
+                        && !files.provenance().stated().witnesses().contains(cluster.name()))
+                .flatMap(cluster -> cluster.nodes().stream())
+                .toList();
+        return nodes.isEmpty()
+                ? List.of()
+                : List.of(Diagnostic.of(DiagnosticCode.PLAN_WITNESS_ASSUMED).about(nodes));
     }
 
     static RehearsalPlan prepare(Fleet files, YearMonth month, long seed, VendorData vendor, List<Release> overlay) {

@@ -55,7 +55,7 @@ public final class RunSet {
     }
 
     /// Simulates nothing twice. Fixes change nothing if no machine has any, and neither does an
-    /// unplanned baseline for a fleet that restarts every month.
+    /// unplanned baseline for a fleet that restarts every month, unless a later ring is overtaken by it.
     static RunSet distinct(RehearsalPlan plan) {
         if (plan.input().events().stream().anyMatch(FleetEvent.Install.class::isInstance)) {
             // Each run warns in its own name of the installations that it refuses.
@@ -65,10 +65,11 @@ public final class RunSet {
                 .map(Machine::facts)
                 .distinct()
                 .anyMatch(facts -> Eligibility.decide(facts).fixable());
+        boolean hasOneRing = plan.input().fleet().policy().rings().size() == 1;
         return new RunSet(plan, run -> switch (run.strategy()) {
             case HOTPATCH -> run;
             case HOTPATCH_AFTER_FIXES -> hasFixes ? run : new Run(Strategy.HOTPATCH, run.suffix());
-            case CUMULATIVE -> new Run(Strategy.CUMULATIVE, "");
+            case CUMULATIVE -> hasOneRing ? new Run(Strategy.CUMULATIVE, "") : run;
         });
     }
 

@@ -15,6 +15,7 @@ class ClusterCasesTest {
     private static final String FLEET = """
             defaults: {kb: up-to-date, window: "saturday 22:00-04:00 UTC"}
             assumptions: {cumulativeInstall: {fixed: 25m}, restart: {fixed: 8m}, drainPerRole: {fixed: 20s}%s}
+            policy: {rings: [{name: all, share: 100%%}], clusterSoak: 0m, otherUpdates: report}
             clusters:
               - {name: c, %s}
               - {name: files, nodes: 2, witness: cloud}

@@ -41,8 +41,8 @@ class DotNetTest {
     }
 
     @Test
-    void withoutTheSettingTheHeadlineNamesWhatIsOmitted() {
-        JsonNode report = year(2026, "");
+    void withReportTheHeadlineNamesWhatIsOmitted() {
+        JsonNode report = year(2026, "otherUpdates: report");
 
         assertRestarts(report, 6);
         assertThat(report.path("headline").toString()).contains("omit .NET security updates, which can add up to 3");

@@ -19,7 +19,7 @@ class FaultyUpdateTest {
 
     @Test
     void withoutTimeBetweenItsNodesAWholeClusterIsReached() {
-        FaultReport report = rehearse("", HOTPATCH);
+        FaultReport report = rehearse("clusterSoak: 0m, rings: [{name: all, share: 100%}]", HOTPATCH);
 
         assertThat(report.stop()).isNull();
         assertThat(report.undo().automatic()).isFalse();
@@ -99,6 +99,7 @@ class FaultyUpdateTest {
     void aCrashDuringThePeersRestartCostsTheQuorum(String delay, int losses) {
         FaultReport report = rehearseFile("""
                 fleet: f
+                policy: {rings: [{name: all, share: 100%}], clusterSoak: 0m, otherUpdates: report}
                 defaults: {window: {day: saturday, start: "22:00", hours: 6}}
                 clusters: [{name: sql, nodes: 2, witness: cloud}]
                 assumptions: {cumulativeInstall: {fixed: 20m}, restart: {fixed: 10m}, drainPerRole: {fixed: 0s}}

@@ -17,7 +17,7 @@ class HeadlineTest {
                         "Hotpatching saves 992 restarts in 2025 at a cost of USD 9,796.65.",
                         "This period is in the past. For current figures, rehearse the next twelve months (--next).",
                         "The price has changed: hotpatching has been free since 2026-05-19.",
-                        "Half of the updates protect their server within 0.0 days of the release, and the last after 4.2 days. In the first month, the pace is set by a wait of 4.1 days for the maintenance window of sql-ag-01-1 in ring broad.",
+                        "Half of the updates protect their server within 1.0 days of the release, and the last after 4.3 days. In the first month, the pace is set by a wait of 1 day for the soak of ring pilot and a wait of 3.1 days for the maintenance window of sql-ag-01-1 in ring broad.",
                         "124 of 134 servers can be hotpatched on 2025-01-01, and 10 more once the work list is done.");
     }
 

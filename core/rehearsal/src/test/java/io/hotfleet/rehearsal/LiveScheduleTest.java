@@ -74,6 +74,7 @@ class LiveScheduleTest {
                 order: [{first: [sql], then: [app-1]}]
                 policy:
                   clusterSoak: %dm
+                  otherUpdates: report
                   outOfBand: %s
                   rings:
                     - {name: test, machines: ["test-*"], soak: %dh}

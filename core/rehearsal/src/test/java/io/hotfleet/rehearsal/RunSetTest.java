@@ -27,10 +27,10 @@ class RunSetTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            2034 | running  | {}                                                                          | 3
-            2035 | disabled | {}                                                                          | 5
-            2035 | running  | {missedBaseline: catch-up, outOfBand: all, otherUpdates: install}           | 3
-            2034 | running  | {failureGate: auto, rings: [{name: a, share: 20%}, {name: b, share: 100%}]} | 3
+            2034 | running  | {}                                                                | 4
+            2035 | disabled | {}                                                                | 6
+            2035 | running  | {missedBaseline: catch-up, outOfBand: all, otherUpdates: install} | 4
+            2034 | running  | {rings: [{name: all, share: 100%}]}                               | 3
             """)
     void givesTheReportOfAllRuns(int year, String vbs, String policy, int runs) throws InterruptedException {
         RehearsalPlan plan = Rehearsal.of(fleet(policy, vbs))

@@ -169,7 +169,8 @@ class TrackTest {
         List<String> servers = STANDS.keySet().stream()
                 .map(kb -> "{name: %1$s, kb: %1$s}".formatted(kb))
                 .toList();
-        List<Source> files = List.of(Sources.text("year.yaml", "servers: " + servers));
+        List<Source> files =
+                List.of(Sources.text("year.yaml", "defaults: {hotpatching: enabled}\nservers: " + servers));
         Assessments assessments = new Assessments(VendorFiles.shipped());
 
         LocalDate.of(2026, 1, 1).datesUntil(LocalDate.of(2027, 2, 1)).forEach(day -> {

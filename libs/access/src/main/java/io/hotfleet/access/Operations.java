@@ -133,6 +133,7 @@ public record Operations(List<Operation> rows) {
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/agent/condition node
             POST   /api/v1/fleets/{fleet}/machines/{machine}/agent/accept operator
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/agent/guests node
+            PUT    /api/v1/fleets/{fleet}/machines/{machine}/agent/quorum node
             GET    /api/v1/fleets/{fleet}/machines/{machine}/placement viewer
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/offered-updates node
             GET    /api/v1/fleets/{fleet}/map viewer

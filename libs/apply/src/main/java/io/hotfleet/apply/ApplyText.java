@@ -63,10 +63,6 @@ public final class ApplyText {
                 lines,
                 result.dryRun() ? "Check before you apply this:" : "Check what was applied:",
                 result.review().risks());
-        first(
-                lines,
-                "Missing protections (`hotfleet init --from` writes a fleet file that has them):",
-                result.review().missing());
         alerts.forEach(alert -> lines.add("Warning: " + alert + "\n"));
         lines.add(headline(result));
         result.changes().stream()
@@ -107,7 +103,7 @@ public final class ApplyText {
                 .toList();
         if (!open.isEmpty()) {
             lines.add(
-                    "\nThese servers may restart together. To answer, add --accept-group NAME or --decline-group NAME:");
+                    "\nThe servers of a proposed group take turns, and the others may restart together. To change that, add --decline-group NAME or --accept-group NAME:");
             open.stream().limit(GROUPS_SHOWN_MAX).forEach(group -> lines.add("  " + group.line()));
             if (open.size() > GROUPS_SHOWN_MAX) {
                 lines.add("  and %d more, which --json lists".formatted(open.size() - GROUPS_SHOWN_MAX));
@@ -140,7 +136,7 @@ public final class ApplyText {
     }
 
     /// For example `a, b, c and 2 more`.
-    static String names(List<String> names, int count) {
+    public static String names(List<String> names, int count) {
         return names(names, count, NAMES_SHOWN_MAX);
     }
 

@@ -11,11 +11,13 @@ import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Provenance;
+import io.hotfleet.windows.HostName;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the files state about a live fleet, as patch-service takes it.
@@ -127,16 +129,22 @@ public record Declaration(
             String witnessHost,
             @Nullable Boolean storageSpacesDirect,
             @Nullable Boolean dynamicQuorum) {
-        static StatedCluster of(Cluster cluster) {
+        static StatedCluster of(Cluster cluster, Provenance.Stated stated) {
+            String host = Stream.of(
+                            cluster.witnessHost(),
+                            cluster.witnessCluster(),
+                            stated.outsideShares().get(cluster.name()))
+                    .filter(name -> name != null && HostName.isValid(name))
+                    .findFirst()
+                    .orElse("");
             return new StatedCluster(
                     cluster.name(),
-                    cluster.witness(),
+                    stated.witnesses().contains(cluster.name()) ? cluster.witness() : null,
                     cluster.clusteredRoles(),
                     cluster.window(),
                     cluster.nodes(),
                     cluster.states().isEmpty() ? null : cluster.withoutVote(),
-                    Objects.requireNonNullElse(
-                            cluster.witnessHost(), Objects.requireNonNullElse(cluster.witnessCluster(), "")),
+                    host,
                     cluster.statedStorageSpacesDirect(),
                     cluster.statedDynamicQuorum());
         }
@@ -144,7 +152,7 @@ public record Declaration(
         StatedCluster withoutDefaults(Provenance.Stated stated) {
             return new StatedCluster(
                     cluster,
-                    stated.witnesses().contains(cluster) ? witness : null,
+                    witness,
                     stated.roles().contains(cluster) ? clusteredRoles : null,
                     window,
                     nodes,

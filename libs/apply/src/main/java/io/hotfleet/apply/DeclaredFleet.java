@@ -182,7 +182,8 @@ public record DeclaredFleet(
         return isPartial() && simulatedFrom == null;
     }
 
-    /// The machines that tables add to a fleet or upgrade, and that would get no update in hotpatch months.
+    /// The machines that tables add to a fleet or upgrade, and for which nobody has said whether hotpatching is
+    /// enabled.
     ///
     /// @param registered the fleet's machines before the changes, which name only the first of those that they add
     List<String> unanswered(List<String> registered, List<Change> changes) {
@@ -250,7 +251,8 @@ public record DeclaredFleet(
                                 simulatedFrom, releases, scenario == null ? null : scenario.lastMinute(), false),
                 new Declaration.Members(
                         fleet.clusters().stream()
-                                .map(Declaration.StatedCluster::of)
+                                .map(cluster -> Declaration.StatedCluster.of(
+                                        cluster, fleet.provenance().stated()))
                                 .map(cluster -> partial
                                         ? cluster.withoutDefaults(
                                                 fleet.provenance().stated())

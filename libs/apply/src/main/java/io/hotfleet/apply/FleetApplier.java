@@ -14,9 +14,11 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.domain.vendor.VendorData;
@@ -24,6 +26,7 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.LeftOut;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.merge.OmittedFacts;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.report.rehearsal.Caveats;
 import io.hotfleet.rest.FleetId;
@@ -43,6 +46,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +74,10 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                         .flatMap(registry::find)
                         .map(found -> found.definition().policy())
                         .orElse(Policy.DEFAULT);
+        OmittedFacts omitted = request.simulation() == null ? OmittedFacts.UNKNOWN : OmittedFacts.PASS;
         // Strict, because with `prune` a row that was skipped would remove its machine.
-        Fleet files = FleetFiles.reading(() -> FleetReader.forLiveFleet(request.files(), data, live, request.prune()));
+        Fleet files = FleetFiles.reading(
+                () -> FleetReader.forLiveFleet(request.files(), data, live, request.prune(), omitted));
         if (files.scenario() != null) {
             throw new ProblemException(
                     ProblemType.FLEET_INVALID,
@@ -92,7 +98,7 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
         List<Source> sources =
                 request.files().stream().map(file -> file.with(kept)).toList();
         return of(
-                FleetFiles.reading(() -> FleetReader.forLiveFleet(sources, data, live, true)),
+                FleetFiles.reading(() -> FleetReader.forLiveFleet(sources, data, live, true, omitted)),
                 request,
                 caller,
                 data,
@@ -166,6 +172,12 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
             result = registry.preview(id, declaration, request.prune());
         } else {
             requireWindows(registry, declared, declaration);
+            if (simulation == null && live == null) {
+                requireAnswers();
+            }
+            if (simulation == null) {
+                requireZone(live == null ? List::of : () -> registry.machines(id));
+            }
             result = registry.apply(id, declaration, request.prune());
             attach.ifPresent(Runnable::run);
         }
@@ -201,17 +213,24 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                 nextPatchTuesday(result.at()),
                 diagnostics,
                 warnings(declared, result, faulty, unanswered, diagnostics),
-                result.untestedClusters().size(),
                 result.rings(),
                 result.review(),
                 unanswered.stream().limit(ApplyResult.UNANSWERED_MAX).toList(),
-                groupsNotAdded(Set.copyOf(result.partnersKept())));
+                groupsToAnswer(result));
     }
 
-    /// @param partnered the machines that only the live fleet knows to be in a group or cluster
-    private List<GroupProposal> groupsNotAdded(Set<String> partnered) {
+    /// The proposals that this request adds by default, and those whose servers nothing keeps apart.
+    private List<GroupProposal> groupsToAnswer(DeclarationResult result) {
+        Set<String> partnered = Set.copyOf(result.partnersKept());
+        Set<String> added = result.changes().stream()
+                .filter(change -> change.subject() == Change.Subject.GROUP && change.action() == Change.Action.ADD)
+                .flatMap(change -> change.names().stream())
+                .collect(Collectors.toSet());
         return files.provenance().proposedGroups().stream()
-                .filter(group -> !group.wasAccepted() && !partnered.containsAll(group.machines()))
+                .filter(group -> !group.wasAccepted())
+                .filter(group -> group.applies()
+                        ? result.created() || added.contains(group.name())
+                        : !partnered.containsAll(group.machines()))
                 .toList();
     }
 
@@ -305,6 +324,33 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
         }
     }
 
+    /// A fleet that exists holds the machines that a question concerns instead.
+    private void requireAnswers() {
+        List<String> open = TableFindings.of(files.statedPolicy().tables()).questions().stream()
+                .filter(ColumnQuestion::canChangeRestart)
+                .map(question -> question.withOptions().toString())
+                .toList();
+        if (!open.isEmpty()) {
+            throw new ProblemException(
+                    ProblemType.QUESTION_OPEN,
+                    "The fleet was not created, because an answer can change when its servers restart. "
+                            + String.join(" ", open));
+        }
+    }
+
+    /// A window of a machine that the fleet has already stays in UTC, which the user has been warned of.
+    private void requireZone(Supplier<List<String>> registered) {
+        for (Diagnostic warning : files.diagnostics()) {
+            if (warning.code() == DiagnosticCode.WINDOW_IN_UTC
+                    && !Set.copyOf(registered.get()).containsAll(facts().keySet())) {
+                throw new ProblemException(
+                        ProblemType.WINDOW_MISSING,
+                        "A maintenance window or freeze has no time zone, so new machines could restart at the wrong time."
+                                + " State the fleet's zone at the top of a fleet file, such as `zone: Europe/Berlin` or `zone: UTC`, or give each window its own.");
+            }
+        }
+    }
+
     private static List<String> warnings(
             DeclaredFleet declared,
             DeclarationResult result,
@@ -315,7 +361,7 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                 diagnostics.stream().filter(Diagnostic::comesFirst).toList()));
         if (!unanswered.isEmpty()) {
             warnings.add(
-                    "It is unknown whether hotpatching is enabled in Azure for %s, so hotpatch months would bring no update. Apply the table with --hotpatching yes or no, or answer under Settings, Set-up."
+                    "It is unknown whether hotpatching is enabled in Azure for %s, so each gets what its update source offers, and may restart every month. Apply the files with --hotpatching yes or no, or answer under Settings, Set-up."
                             .formatted(ApplyText.names(unanswered, unanswered.size())));
         }
         List<String> conflicts = result.review().conflicts().stream()
@@ -326,14 +372,6 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
             warnings.add(
                     "The files revert changes made in the console or the API. To keep one, name it with --keep-edit (`keepEdits`): %s."
                             .formatted(String.join(", ", conflicts)));
-        }
-        List<String> untested = result.untestedClusters();
-        if (!untested.isEmpty()) {
-            warnings.add(
-                    "An update that no earlier ring has soaked reaches one node right after another in %s %s, so a bad one could stop every node. Under `policy`, add the line `clusterSoak: 1h`."
-                            .formatted(
-                                    untested.size() == 1 ? "cluster" : "clusters",
-                                    ApplyText.names(untested, untested.size())));
         }
         Predicate<String> unreported = Predicate.not(Set.copyOf(result.reported())::contains);
         List<String> unconfirmed =

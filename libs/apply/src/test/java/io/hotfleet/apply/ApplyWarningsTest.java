@@ -106,7 +106,7 @@ class ApplyWarningsTest {
         Change vbs = new Change(Change.Subject.MACHINE, Change.Action.CHANGE, "vbs", null, "off", 1, List.of("b"));
 
         assertThat(text(false, List.of(held), List.of(), List.of(), vbs))
-                .contains("vbs unknown -> off", "apply an inventory")
+                .contains("vbs unknown -> off", "an inventory has its missing facts")
                 .doesNotContain("[UNKNOWN]");
     }
 
@@ -199,17 +199,6 @@ class ApplyWarningsTest {
                 .map(machine -> machine.facts().product())
                 .containsExactly("windows-server-2025", product);
         assertThat(simulated(table).fleet().machines()).hasSize(2);
-    }
-
-    @Test
-    void updatesThatNobodyInstallsAreAWarning() {
-        assertThat(installerWarnings(yaml("servers: [a]")))
-                .extracting(Diagnostic::code)
-                .containsExactly(DiagnosticCode.OTHER_UPDATES_NOT_INSTALLED);
-        assertThat(List.of("otherUpdates: with-restart", "otherUpdates: install", "installer: external"))
-                .allSatisfy(
-                        setting -> assertThat(installerWarnings(yaml("servers: [a]\npolicy: {%s}".formatted(setting))))
-                                .isEmpty());
     }
 
     @Test
@@ -308,7 +297,6 @@ class ApplyWarningsTest {
                         LocalDate.of(2027, 1, 12),
                         diagnostics,
                         warnings,
-                        0,
                         List.of(),
                         Review.NONE,
                         List.of(),

@@ -21,6 +21,7 @@ class DeclaredClusterTest {
         assertThat(body.has("storageSpacesDirect")).isFalse();
         assertThat(body.has("dynamicQuorum")).isFalse();
         assertThat(body.has("withoutVote")).isFalse();
+        assertThat(body.has("witness")).isFalse();
     }
 
     @Test
@@ -31,10 +32,19 @@ class DeclaredClusterTest {
         assertThat(body.path("dynamicQuorum").asText()).isEqualTo("true");
     }
 
+    @Test
+    void aShareOutsideTheFleetIsAKnownPlace() {
+        assertThat(declared("{name: c, nodes: 2, witness: file-share, witnessHost: nas}")
+                        .path("witnessHost")
+                        .asText())
+                .isEqualTo("nas");
+    }
+
     private static JsonNode declared(String cluster) {
         byte[] yaml = "clusters: [%s]".formatted(cluster).getBytes(StandardCharsets.UTF_8);
         Fleet fleet = FleetReader.read(List.of(new Source("fleet.yaml", () -> new ByteArrayInputStream(yaml))));
         return new ObjectMapper()
-                .valueToTree(Declaration.StatedCluster.of(fleet.clusters().getFirst()));
+                .valueToTree(Declaration.StatedCluster.of(
+                        fleet.clusters().getFirst(), fleet.provenance().stated()));
     }
 }

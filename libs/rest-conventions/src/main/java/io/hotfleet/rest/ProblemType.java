@@ -246,8 +246,11 @@ public enum ProblemType {
     /// A fleet or inventory file has an error.
     /// Fix: Correct it at the place that `detail` gives.
     FLEET_INVALID(400, "The fleet file is not valid"),
-    /// The machines in `detail` could be restarted at any time.
-    /// Fix: Give them a `window` in the fleet file, or apply with `anyTime`.
+    /// A column of a table may change when or whether its servers restart, and the fleet does not exist yet.
+    /// Fix: Add the options of one answer to each question in `detail`.
+    QUESTION_OPEN(422, "A question about a table is open"),
+    /// The new machines in `detail` could be restarted at any time, or their window has no time zone.
+    /// Fix: Give them a `window` and the fleet a `zone`, or send the request with `anyTime`.
     WINDOW_MISSING(422, "A machine has no maintenance window"),
     /// The files were too large to store, or were never uploaded.
     /// Fix: Apply the files instead of the rehearsal.

@@ -5,6 +5,7 @@ import io.hotfleet.apply.Registry;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
+import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
@@ -39,6 +40,7 @@ public interface PatchDeclarations {
 
     @PUT
     @Path("fleets/{fleet}/declaration")
+    @ClientQueryParam(name = "anyTime", value = "true") // `apply` has checked the windows.
     @Repeated(service = "patch-service", wholeFleet = true)
     DeclarationResult apply(
             @PathParam("fleet") FleetId fleet,

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CheckResourceTest {
     private static final byte[] FLEET = """
         fleet: small
+        defaults: {hotpatching: enabled}
         servers:
           - name: web-[1-3]
           - name: old-1
@@ -150,7 +151,8 @@ class CheckResourceTest {
     @Test
     void furtherReleasesOfAJsonRequestAreValidated() {
         String request = """
-                {"fleet": {"fleet": "x", "servers": [{"name": "a", "kb": "KB9999999"}]}, "at": "2025-02-20",
+                {"fleet": {"fleet": "x", "defaults": {"hotpatching": "enabled"},
+                           "servers": [{"name": "a", "kb": "KB9999999"}]}, "at": "2025-02-20",
                  "releases": [{"product": "windows-server-2025", "month": "2025-02", "releaseDate": "2025-02-18",
                    "kind": "OUT_OF_BAND", "kb": "KB9999999", "restart": "%s", "track": "BREAKS",
                    "baseline": "KB5050009"}]}""";

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 record ArrivalTables(Transaction sql, FleetRow fleet) {
     private static final String ADD_CLUSTER = """
             insert into cluster (fleet, unit, name, witness, roles, nodes, window_text, fingerprint, witness_host,
-              storage_spaces_direct, dynamic_quorum)
-            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)""";
+              storage_spaces_direct, dynamic_quorum, witness_source)
+            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)""";
     private static final String ADD_MACHINES = """
             insert into machine (fleet, machine, unit, name, product, roles, window_text, baseline, on_track, fingerprint,
               update_source, unknown_since, domain, registered)
@@ -59,7 +59,8 @@ record ArrivalTables(Transaction sql, FleetRow fleet) {
                 fingerprint,
                 cluster.witnessHost(),
                 cluster.mode().pool(),
-                cluster.mode().dynamic()));
+                cluster.mode().dynamic(),
+                cluster.witnessSource().name()));
         refreshStatistics(fleet.units() + clusters.size(), "cluster");
     }
 

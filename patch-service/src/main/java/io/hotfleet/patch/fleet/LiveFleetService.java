@@ -3,6 +3,7 @@ package io.hotfleet.patch.fleet;
 import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.patch.fleet.HeartbeatResource.Beat;
 import io.hotfleet.patch.fleet.LiveFleetResource.ClockView;
+import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Problem.Fault;
 import io.hotfleet.rest.ProblemException;
@@ -14,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /// Notes heartbeats and paces clocks.
@@ -24,6 +27,9 @@ class LiveFleetService {
     private final Clock clock;
     private final MachineNames names;
     private final HeartbeatWriter writer;
+
+    /// The numbers of the fleets that need no [#listen].
+    private final Set<Integer> listening = ConcurrentHashMap.newKeySet();
 
     LiveFleetService(LiveFleets fleets, Clock clock, MachineNames names, HeartbeatWriter writer) {
 
@@ -36,7 +42,8 @@ class LiveFleetService {
     /// Notes signs of life if that needs no database, and returns whether it did.
     boolean heardAtOnce(FleetId id, List<String> all, List<Beat> beats) {
         writer.requireRoom();
-        Optional<List<NamedMachine>> known = names.remembered(id, all);
+        Optional<List<NamedMachine>> known = names.remembered(id, all)
+                .filter(machines -> listening.contains(machines.getFirst().fleet()));
         known.ifPresent(machines -> {
             long now = clock.millis();
             for (int i = 0; i < beats.size(); i++) {
@@ -54,6 +61,7 @@ class LiveFleetService {
         beats.stream()
                 .filter(beat -> known.containsKey(beat.machine()))
                 .forEach(beat -> note(known.get(beat.machine()), beat, now));
+        known.values().stream().findAny().ifPresent(machine -> listen(id, machine.fleet()));
         List<Fault> unknown = IntStream.range(0, all.size())
                 .filter(i -> !known.containsKey(all.get(i)))
                 .mapToObj(i -> UnknownMachine.fault("/%d/machine".formatted(i), all.get(i)))
@@ -62,6 +70,24 @@ class LiveFleetService {
             throw new UnknownMachine(unknown);
         }
         return all.size();
+    }
+
+    /// A real fleet without heartbeats gets them once any machine sends one.
+    private void listen(FleetId id, int fleet) {
+        if (!listening.contains(fleet)
+                && fleets.read(id, in -> lacksHeartbeats(in.plan().definition()))) {
+            // Otherwise the leader could find the sender silent.
+            writer.write();
+            fleets.change(id, in -> {
+                in.members().define(in.plan().definition().withHeartbeats());
+                return id;
+            });
+        }
+        listening.add(fleet);
+    }
+
+    private static boolean lacksHeartbeats(FleetDefinition fleet) {
+        return fleet.hasRealMachines() && fleet.heartbeatSeconds() == null;
     }
 
     private void note(NamedMachine machine, Beat beat, long now) {

@@ -27,6 +27,7 @@ import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.topology.WitnessSource;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.postgres.Transaction;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) implements MemberStore {
     private static final String CLUSTERS =
-            "select unit, name, witness, roles, window_text, nodes, witness_host from cluster where fleet = $1";
+            "select unit, name, witness, roles, window_text, nodes, witness_host, witness_source from cluster where fleet = $1";
     private static final String MACHINES = """
             select machine, unit, name, product, roles, window_text, update_source, unknown_since, reported_roles,
                    claimed_cluster, claimed_product, claim_dismissed, hardware_id, vms, domain
@@ -57,7 +58,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
             "select from cluster where fleet = $1 and lower(name) = lower($2 collate \"C\")";
     private static final String CLUSTER = """
             update cluster set witness = $3, roles = $4, window_text = $5, nodes = $6, witness_host = $7,
-              storage_spaces_direct = $8, dynamic_quorum = $9, version = version + 1
+              storage_spaces_direct = $8, dynamic_quorum = $9, witness_source = $10, version = version + 1
             where fleet = $1 and unit = $2""";
     /// Without coordination, each node has a copy of its cluster's window.
     private static final String NODE_WINDOWS =
@@ -83,6 +84,8 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
             "update fleet set units = units + $2, machines = machines + $3, topology = topology + 1 where fleet = $1";
     private static final String DEFINE =
             "update fleet set edited = $2, version = version + 1 where fleet = $1 and edited is distinct from $2";
+    private static final String LISTEN =
+            "update live_fleet set heartbeat_seconds = $2 where fleet = $1 and heartbeat_seconds is distinct from $2";
     private static final String DECLARED =
             "select declared_policy from live_fleet where fleet = $1 and declared_policy is not null";
     private static final String WITH_COMMAND = """
@@ -237,7 +240,8 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
                     nodes,
                     one.witnessHost(),
                     one.mode().pool(),
-                    one.mode().dynamic());
+                    one.mode().dynamic(),
+                    one.witnessSource().name());
             sql.write(NODE_WINDOWS, fleet(), one.unit(), nodes, one.windowText());
         }
         NavigableMap<Integer, ClusterState> states = new TreeMap<>();
@@ -290,6 +294,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
     @Override
     public void define(FleetDefinition definition) {
         sql.write(DEFINE, fleet(), fleets.text(definition));
+        sql.write(LISTEN, fleet(), definition.heartbeatSeconds());
         new FleetRecords(sql, fleet()).freezes(definition.policy());
         if (definition.policy().rings().size() == 1) {
             sql.write("update unit set ring = 0 where fleet = $1 and ring <> 0", fleet());
@@ -378,6 +383,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
                         one.getString(4) == null ? null : MaintenanceWindow.parse(one.getString(4)),
                         List.of(one.getArrayOfStrings(5)),
                         one.getString(6),
+                        WitnessSource.valueOf(one.getString(7)),
                         Objects.requireNonNull(states.get(one.getInteger(0)))))
                 .toList();
     }

@@ -22,6 +22,13 @@ public record PostgresLiveness(Transaction sql, LiveFleet fleet) implements Live
             where fleet = $1 and machine = any($2) and seen_ms <> 0 and not (select simulated from live_fleet where fleet = $1)""";
 
     @Override
+    public boolean hasReports() {
+        return sql.rows("select from node where fleet = $1 and seq > 0 limit 1", fleet.number())
+                        .size()
+                > 0;
+    }
+
+    @Override
     public Map<Integer, Long> lastSeen(List<Integer> machines) {
         Map<Integer, Long> found = new HashMap<>();
         if (fleet.heartbeatSeconds() != null) {

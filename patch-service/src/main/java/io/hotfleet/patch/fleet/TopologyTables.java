@@ -4,8 +4,10 @@ import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.patch.planner.store.GroupTables;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.topology.TopologyBuilder;
+import io.hotfleet.planner.topology.WitnessSource;
 import io.hotfleet.postgres.Transaction;
 import java.util.List;
 
@@ -17,7 +19,8 @@ final class TopologyTables {
                    claimed_cluster, claimed_product, claim_dismissed, hardware_id, vms, domain
             from machine where fleet = $1 order by machine""";
     private static final String CLUSTERS = """
-            select c.unit, c.name, c.nodes, c.roles, c.window_text, c.witness_host, s.witness, s.voteless, s.dynamic, s.pool
+            select c.unit, c.name, c.nodes, c.roles, c.window_text, c.witness_host, s.witness, s.voteless, s.dynamic, s.pool,
+                   c.witness, c.witness_source
             from cluster c cross join lateral (select * from cluster_state where fleet = $1 and unit = c.unit offset 0) s
             where c.fleet = $1 order by c.unit""";
 
@@ -57,7 +60,9 @@ final class TopologyTables {
                             row.getString(1),
                             nodes,
                             Quorum.of(nodes.size(), row.getBoolean(6), row.getLong(7), mode),
-                            row.getString(5));
+                            row.getString(5),
+                            RegisteredCluster.isUnknown(
+                                    row.getString(10), row.getString(5), WitnessSource.valueOf(row.getString(11))));
                 },
                 fleet.number());
         if (definition.policy().rings().size() > 1) {

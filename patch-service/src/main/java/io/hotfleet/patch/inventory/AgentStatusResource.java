@@ -2,11 +2,15 @@ package io.hotfleet.patch.inventory;
 
 import io.hotfleet.access.Caller;
 import io.hotfleet.api.AgentCondition;
+import io.hotfleet.patch.fleet.LiveFleets;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.JsonBody;
+import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.validation.constraints.NotNull;
@@ -32,13 +36,16 @@ class AgentStatusResource {
 
     private final AgentConditions conditions;
     private final MachinePlacements placements;
+    private final LiveFleets fleets;
 
     @JsonBody
     record RolesBody(
             @NotNull @Size(min = 1, max = AgentConditionBody.ITEMS_MAX)
             List<@NotNull String> acceptedRoles) {}
 
-    AgentStatusResource(AgentStatuses statuses, AgentConditions conditions, MachinePlacements placements) {
+    AgentStatusResource(
+            AgentStatuses statuses, AgentConditions conditions, MachinePlacements placements, LiveFleets fleets) {
+        this.fleets = fleets;
         this.placements = placements;
         this.conditions = conditions;
         this.statuses = statuses;
@@ -90,6 +97,31 @@ class AgentStatusResource {
             @Context RoutingContext http) {
         new FleetCall(fleet, http).requireMachines(List.of(machine), name -> name);
         placements.store(fleet, machine, body.reported());
+    }
+
+    @PUT
+    @Path("quorum")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary = "Report the witness and the quorum settings of a node's cluster",
+            description =
+                    "They replace what was stated or assumed. The report is ignored unless the machine is registered as a node.")
+    public void quorum(
+            @PathParam("fleet") FleetId fleet,
+            @PathParam("machine") String machine,
+            @NotNull QuorumBody body,
+            @Context RoutingContext http) {
+        new FleetCall(fleet, http).requireMachines(List.of(machine), name -> name);
+        fleets.change(fleet, in -> {
+            Member member = in.model()
+                    .topology()
+                    .find(machine)
+                    .orElseThrow(() -> new ProblemException(
+                            ProblemType.MACHINE_NOT_FOUND,
+                            "Fleet '%s' has no machine '%s'.".formatted(fleet, machine)));
+            body.reported().record(in, member);
+            return member;
+        });
     }
 
     @POST

@@ -8,6 +8,7 @@ import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.BlockTables;
 import io.hotfleet.patch.rollout.PostgresLiveState;
 import io.hotfleet.planner.action.OtherOffers;
+import io.hotfleet.planner.action.WindowsOffers;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.OtherOffer;
 import io.hotfleet.planner.state.LiveContext;
@@ -52,6 +53,8 @@ record OfferIntake(LiveFleets fleets) {
                                     .filter(update -> update.isUnknownRelease(
                                             context.plan().catalogue(), member.product(), installed))
                                     .toList());
+            new WindowsOffers(context)
+                    .record(member, found.get().stream().map(SourceUpdate::name).toList());
             boolean outdated = new OtherOffers(context)
                     .record(
                             member.number(),

@@ -59,7 +59,7 @@ public record PlannedPeriod(Instant start, Instant end) {
                 start = Math.min(start, span.start());
                 end = Math.max(end, span.end());
             }
-            opens = Math.max(opens, end) + rings.get(ring).soakMinutes();
+            opens = Math.max(opens, end) + rings.get(ring).soak();
         }
         return new PlannedPeriod(Minutes.instant(start), Minutes.instant(end));
     }

@@ -50,7 +50,7 @@ public record CalendarGroup(
                 Minutes.of(Release.appears(month.date()))
                         + definition.policy().rings().stream()
                                 .limit(ring)
-                                .mapToLong(Policy.Ring::soakMinutes)
+                                .mapToLong(Policy.Ring::soak)
                                 .sum());
         boolean hotpatches = definition.strategy().hotpatches();
         String what = month.kind() == Release.Kind.BASELINE

@@ -23,6 +23,7 @@ record ServiceProblems(DataDisk disk) implements ProblemSource {
     public List<Problem> of(LiveTransaction in, LiveContext context, List<Rollout> rollouts) {
         List<Problem> found = new ArrayList<>(FailingTargets.of(in));
         ofDisk().ifPresent(found::add);
+        UpgradeNotice.of(in).ifPresent(found::add);
         for (Rollout rollout : context.policy().hasDeadline() ? rollouts : List.<Rollout>of()) {
             if (!rollout.state().ended() || rollout.isCurrent(context.plan(), in.minute())) {
                 context.state()

@@ -2,6 +2,8 @@ package io.hotfleet.patch.rollout;
 
 import io.hotfleet.patch.planner.store.MessageColumn;
 import io.hotfleet.planner.ring.Clearance;
+import io.hotfleet.planner.ring.ShortSoak;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,6 +33,14 @@ final class ClearanceColumn {
                 .forEach((role, trial) ->
                         Collections.addAll(texts, "HELD_TRIAL", role, trial.ring() + " " + trial.machine()));
         clearance.triedRoles().forEach((role, since) -> Collections.addAll(texts, "TRIED", role, since.toString()));
+        ShortSoak shortSoak = clearance.shortSoak();
+        if (shortSoak != null) {
+            shortSoak.tried().forEach(trait -> Collections.addAll(texts, "BRIEFLY_TRIED", trait, ""));
+            Collections.addAll(texts, "SHORT_SOAK", shortSoak.month().toString(), "" + shortSoak.digest());
+        }
+        if (clearance.keepsOneRing()) {
+            Collections.addAll(texts, "ONE_RING", "", "");
+        }
         if (clearance.unproven()) {
             Collections.addAll(texts, "UNPROVEN", "", "");
         }
@@ -69,6 +79,9 @@ final class ClearanceColumn {
         Set<String> causes = new HashSet<>();
         Clearance.Suspicion suspicion = null;
         boolean unproven = false;
+        boolean keepsOneRing = false;
+        Set<String> brieflyTried = new HashSet<>();
+        ShortSoak shortSoak = null;
         Map<String, Clearance.HeldTrial> heldTrials = new HashMap<>();
         Map<String, Long> triedRoles = new HashMap<>();
         for (int i = WIDTH; i < texts.length; i += WIDTH) {
@@ -80,6 +93,10 @@ final class ClearanceColumn {
                 case "AHEAD" -> ahead.add(Integer.valueOf(subject));
                 case "DISMISSED" -> dismissed.add(Integer.valueOf(subject));
                 case "UNPROVEN" -> unproven = true;
+                case "ONE_RING" -> keepsOneRing = true;
+                case "BRIEFLY_TRIED" -> brieflyTried.add(subject);
+                case "SHORT_SOAK" ->
+                    shortSoak = new ShortSoak(YearMonth.parse(subject), Integer.parseInt(value), brieflyTried);
                 case "HELD_TRIAL" -> {
                     String[] parts = value.split(" ", 2);
                     heldTrials.put(subject, new Clearance.HeldTrial(Integer.parseInt(parts[0]), parts[1]));
@@ -103,6 +120,8 @@ final class ClearanceColumn {
                 readWait(ringWait),
                 unproven,
                 heldTrials,
-                triedRoles);
+                triedRoles,
+                shortSoak,
+                keepsOneRing);
     }
 }

@@ -22,7 +22,7 @@ final class RingSchedules {
 
     static RingSchedule of(Rollout rollout, RolloutProgress progress, FleetPlan plan, long minute) {
         Policy policy = plan.definition().policy();
-        boolean auto = policy.failureGate() != null && policy.failureGate().isAuto();
+
         List<ScheduledRing> rings = new ArrayList<>();
         for (RolloutProgress.Ring ring : progress.rings()) {
             // The counts may be older than the policy.
@@ -34,10 +34,10 @@ final class RingSchedules {
                         policy.rings().get(ring.ring()).name(),
                         opens.map(Minutes::instant).orElse(null),
                         opens.map(at -> Math.max(0, at - minute)).orElse(null),
-                        policy.failureGate() == null || auto
-                                ? null
-                                : ring.failuresMax(policy.failureGate(), rollout.accepted()),
-                        auto));
+                        policy.failureLimit()
+                                .map(limit -> ring.failuresMax(limit, rollout.accepted()))
+                                .orElse(null),
+                        true));
             }
         }
         return new RingSchedule(Minutes.instant(minute), rings);

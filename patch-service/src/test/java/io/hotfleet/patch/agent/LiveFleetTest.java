@@ -22,7 +22,7 @@ class LiveFleetTest {
 
     @Test
     void aNodeListsItsCommandReportsItAndIsDone() {
-        Api.put("fleets/live", "{}").ok();
+        Api.put("fleets/live", "{\"clock\": {\"factor\": 1}}").ok();
         Api.put(
                         "fleets/live/machines",
                         "[{\"machine\": \"a\", \"product\": \"windows-server-2025\", \"kb\": \"KB5048794\"}]")

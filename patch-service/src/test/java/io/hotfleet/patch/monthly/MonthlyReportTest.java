@@ -237,15 +237,14 @@ class MonthlyReportTest extends LiveTest {
 
     @Test
     void resumingAHeldRolloutIsOneExceptionWithItsCause() {
-        inJanuary("{}").machines(null, List.of("a", "b", "c", "d")).entitled(List.of("a", "b", "c", "d"));
+        inJanuary("{'rings': [{'machines': ['a'], 'soakMinutes': 120}, {'sharePercent': 100}]}")
+                .machines(null, List.of("a", "b", "c", "d"))
+                .entitled(List.of("a", "b", "c", "d"));
         settle(Duration.ofMinutes(1));
-        for (JsonNode command : fleet.commands().subList(0, 3)) {
-            String machine = command.get("machine").asText();
-            fleet.report(
-                    machine, Map.of("command", command.get("id").asLong(), "kb", BASELINE, "outcome", "RESTARTED"));
-            fleet.report(machine, Map.of("outcome", "RESTARTED", "cause", "STOP_ERROR"));
-        }
+        fleet.commands().forEach(fleet::done);
         settle(Duration.ofMinutes(5));
+        fleet.report("a", Map.of("outcome", "OFFLINE"));
+        settle(Duration.ofHours(3));
         fleet.steer(ROLLOUT, "resume?reason=driver");
         fleet.steer(ROLLOUT, "expedite");
         settle(DAY);
@@ -253,7 +252,7 @@ class MonthlyReportTest extends LiveTest {
         assertThat(january().exceptions())
                 .filteredOn(one -> one.kind().name().equals("ACCEPTED") && one.machine() == null)
                 .singleElement()
-                .satisfies(one -> assertThat(one.text()).contains("driver", "had a stop error"));
+                .satisfies(one -> assertThat(one.text()).contains("driver", "down"));
     }
 
     @Test

@@ -91,7 +91,7 @@ class ChangePreviewResourceTest {
                 .ok();
 
         assertThat(risks("{'action': 'SET_POLICY', 'policy': {%s}}".formatted(RINGS)))
-                .contains("Failure limit: none");
+                .contains("Failure limit: automatic");
         assertThat(risks("{'action': 'SET_CLUSTER_WINDOW', 'name': 'c'}")).contains("at any time: c-1, c-2");
         assertThat(risks("{'action': 'SET_WITNESS', 'name': 'c', 'witness': {'witness': 'none'}}"))
                 .contains("lose their witness");

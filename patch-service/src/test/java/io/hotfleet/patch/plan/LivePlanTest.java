@@ -53,12 +53,12 @@ class LivePlanTest {
     void allThreeHaveTheSameTimes() {
         JsonNode applied = Api.put(fleet + "/declaration", declaration(TWO)).ok();
 
-        assertThat(applied.at("/next/1").toString()).contains("2025-01-18T22:00:00Z", "2025-01-18T23:08:00Z", "broad");
+        assertThat(applied.at("/next/1").toString()).contains("2025-01-18T22:00:00Z", "2025-01-18T23:38:00Z", "broad");
         assertThat(Api.get(fleet + "/plan").findValuesAsText("end"))
-                .endsWith("2025-01-18T22:34:00Z", "2025-01-18T23:08:00Z");
+                .endsWith("2025-01-18T22:34:00Z", "2025-01-18T23:38:00Z");
         assertThat(RestAssured.get("/api/v1/" + fleet + "/calendar.ics?cluster=c")
                         .asString())
-                .contains("DTSTART:20250118T220000Z", "DTEND:20250118T230800Z");
+                .contains("DTSTART:20250118T220000Z", "DTEND:20250118T233800Z");
         for (String month : List.of("2024-12", "2026-02", "soon")) {
             assertThat(Api.call("GET", fleet + "/plan?month=" + month, null).status())
                     .as(month)
@@ -88,7 +88,7 @@ class LivePlanTest {
         String body = declaration(TWO)
                 .replaceFirst(".simulation.*", "")
                 .replaceFirst(".kb.: .KB5048667.", "\"kbAssumed\": true");
-        assertThat(Api.put(fleet + "/declaration", body).ok().required("reported"))
+        assertThat(Api.put(fleet + "/declaration?anyTime=true", body).ok().required("reported"))
                 .isEmpty();
 
         Api.post(
@@ -119,7 +119,7 @@ class LivePlanTest {
         List<Appointment> twoMonths =
                 calendar.appointments(id, new LivePlans(fleets, new Limits(3, Duration.ofMinutes(1))));
 
-        assertThat(twoMonths.toString()).contains("2025-01-18T23:08:00Z");
+        assertThat(twoMonths.toString()).contains("2025-01-18T23:38:00Z");
         // February is planned but has no event, because the machines have no entitlement and are held.
         assertThat(twoMonths)
                 .hasSize(12)

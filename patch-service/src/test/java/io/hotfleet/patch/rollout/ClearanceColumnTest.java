@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.ring.Clearance;
+import io.hotfleet.planner.ring.ShortSoak;
+import java.time.YearMonth;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,9 @@ class ClearanceColumnTest {
                 null,
                 false,
                 Map.of(),
-                Map.of());
+                Map.of(),
+                new ShortSoak(YearMonth.of(2026, 10), -5, Set.of("web")),
+                true);
 
         assertThat(ClearanceColumn.read(ClearanceColumn.write(clearance), new String[0]))
                 .isEqualTo(clearance);

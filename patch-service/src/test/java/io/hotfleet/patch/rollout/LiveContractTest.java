@@ -3,6 +3,7 @@ package io.hotfleet.patch.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.patch.testing.Api;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
@@ -22,7 +23,7 @@ class LiveContractTest extends LiveTest {
 
     @BeforeEach
     void enter() throws IOException {
-        fleet = new LiveFleetDriver(golden("put-live-fleet.json")).cluster("sql-c", 3, "null");
+        fleet = new LiveFleetDriver((ObjectNode) Api.tree(golden("put-live-fleet.json"))).cluster("sql-c", 3, "null");
         Api.post(fleet.path("/heartbeats"), golden("heartbeats.json")).ok();
     }
 

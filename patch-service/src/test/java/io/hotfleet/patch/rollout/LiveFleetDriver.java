@@ -1,6 +1,8 @@
 package io.hotfleet.patch.rollout;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.patch.fleet.HeartbeatWriter;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.patch.testing.Seeds;
@@ -23,11 +25,31 @@ public final class LiveFleetDriver {
     private String product = PRODUCT;
     private String installed = "KB5048667";
 
-    /// @param body what the fleet is told
+    /// @param body what the fleet is told; see [#plain] for the settings that its policy omits
     public LiveFleetDriver(String body) {
-        this.heartbeats = body.contains("heartbeatSeconds");
+        this(plain((ObjectNode) Api.tree(body)));
+    }
+
+    /// Creates a fleet with exactly this definition, which is not paused.
+    LiveFleetDriver(ObjectNode definition) {
         this.id = "live-" + UUID.randomUUID();
-        Api.put(path(""), body).ok();
+        Api.put(path(""), definition).ok();
+        JsonNode created = Api.get(path(""));
+        this.heartbeats = created.findPath("heartbeatSeconds").asInt() > 0;
+        if (created.hasNonNull("paused")) {
+            Api.post(path("/resume"), "").ok();
+        }
+    }
+
+    /// Adds one ring without soaks and other updates where the policy is silent, so that a test meets only the rules
+    /// that it states. RealFleetTest and the planner's tests cover the defaults.
+    private static ObjectNode plain(ObjectNode definition) {
+        ObjectNode policy = definition.withObjectProperty("policy");
+        Api.tree("""
+                {"rings": [{"name": "all", "sharePercent": 100}], "clusterSoakMinutes": 0, "whenLate": "wait",
+                 "healthFindings": "warn", "otherUpdates": "report"}""").forEachEntry(policy::putIfAbsent);
+        policy.get("rings").forEach(ring -> ((ObjectNode) ring).putIfAbsent("soakMinutes", IntNode.valueOf(0)));
+        return definition;
     }
 
     public String id() {
@@ -78,7 +100,7 @@ public final class LiveFleetDriver {
             body.put("cluster", cluster);
             bodies.add(body);
         }
-        Api.put(path("/machines"), bodies).ok();
+        Api.put(path("/machines?anyTime=true"), bodies).ok();
         if (heartbeats) {
             beat(names.toArray(String[]::new));
             Arc.container().instance(HeartbeatWriter.class).get().write();

@@ -79,9 +79,10 @@ class MapTest extends OwnCatalogueTest {
         fleet.steer(FEBRUARY.replace("2025-02", "2025-03"), "resume");
         settle(MINUTES);
         fleet.commands().forEach(fleet::done);
+        settle(Duration.ofDays(2));
+        fleet.commands().forEach(fleet::done);
         assertThat(tiles()).containsOnly("DONE");
-
-        settle(Duration.ofDays(21));
+        settle(Duration.ofDays(19));
         assertThat(tiles()).as("March lasts until April's Patch Tuesday").containsOnly("DONE");
         assertThat(states()).containsOnly("PROTECTED");
 

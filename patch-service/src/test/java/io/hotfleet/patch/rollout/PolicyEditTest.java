@@ -70,7 +70,7 @@ class PolicyEditTest extends LiveTest {
         clock.move(Duration.ofHours(1));
         controller.reconcile(term);
 
-        Api.put(fleet.path("/policy"), "{}").ok();
+        Api.put(fleet.path("/policy"), "{\"rings\": [{\"sharePercent\": 100}]}").ok();
         controller.reconcile(term);
 
         assertThat(fleet.commands()).hasSize(4);

@@ -75,7 +75,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
         importReleases(releases);
         ObjectNode body = json.valueToTree(definition);
         body.putObject("clock").put("at", start.toString());
-        driver = new LiveFleetDriver(body.toString());
+        driver = new LiveFleetDriver(body);
     }
 
     /// Deletes the fleet and its releases.

@@ -52,7 +52,7 @@ class SilentNodeTest extends LiveTest {
     @ParameterizedTest
     @ValueSource(strings = {"\"heartbeatSeconds\": 10, \"rebootTimeoutSeconds\": 0", "\"rebootTimeoutSeconds\": 60"})
     void aTimeoutThatNobodyCouldKeepIsRefused(String fields) {
-        Answer answer = Api.put("fleets/refused", "{\"strategy\": \"CUMULATIVE\", " + fields + "}");
+        Answer answer = Api.put("fleets/refused", "{\"clock\": {\"factor\": 60}, " + fields + "}");
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.body().findValuesAsText("pointer")).contains("/rebootTimeoutSeconds");

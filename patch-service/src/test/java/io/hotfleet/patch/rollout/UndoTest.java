@@ -194,7 +194,7 @@ class UndoTest extends OwnCatalogueTest {
     }
 
     @Test
-    void anUndoWithoutAKbNeedsAHotpatchAndThePolicyNeedsAGate() {
+    void anUndoWithoutAKbNeedsAHotpatch() {
         inFebruary("'strategy': 'CUMULATIVE'").machines(null, A);
         settle(Duration.ZERO);
 
@@ -203,8 +203,6 @@ class UndoTest extends OwnCatalogueTest {
                         .get("type")
                         .asText())
                 .endsWith("not-removable");
-        assertThat(Api.put(fleet.path("/policy"), Map.of("onFailure", "undo")).status())
-                .isEqualTo(400);
     }
 
     @Test

@@ -147,7 +147,8 @@ class SlotTest extends LiveTest {
 
     @Test
     void aLeaseThatEndsBeforeSilenceIsNoticedFreesNobody() {
-        fleet = new LiveFleetDriver("{\"heartbeatSeconds\": 3600}").cluster("sql", 2, "null");
+        fleet = new LiveFleetDriver("{\"heartbeatSeconds\": 3600, \"policy\": {\"installer\": \"external\"}}")
+                .cluster("sql", 2, "null");
         fleet.slot("sql-1").ok();
 
         settle(Duration.ofMinutes(11));

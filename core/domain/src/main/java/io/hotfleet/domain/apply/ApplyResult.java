@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// @param rings empty if the fleet has one ring without batches
 /// @param nextPatchTuesday the first after `at`
 /// @param warnings the diagnostics in English, and the facts that were assumed
-/// @param untestedClusters how many get an update which no earlier ring has soaked, with no time between their
-///     nodes
 /// @param unanswered the first [#UNANSWERED_MAX] machines that tables add or upgrade, and for which it is unknown
 ///     whether hotpatching is enabled
 /// @param proposedGroups those of the tables that are not added, because they are declined or have no answer
@@ -44,7 +42,6 @@ public record ApplyResult(
         LocalDate nextPatchTuesday,
         List<Diagnostic> diagnostics,
         List<String> warnings,
-        int untestedClusters,
         List<RingMembers> rings,
         Review review,
         List<String> unanswered,

@@ -246,9 +246,7 @@ public final class ChangeWords {
                                 : ChangeText.RING_BATCH.of(
                                         number(ring.batchPercent()),
                                         Duration.ofMinutes(Objects.requireNonNullElse(ring.batchSoakMinutes(), 0))),
-                        ring.soakMinutes() == 0
-                                ? null
-                                : ChangeText.RING_SOAK_SETTING.of(Duration.ofMinutes(ring.soakMinutes()))));
+                        ring.soak() == 0 ? null : ChangeText.RING_SOAK_SETTING.of(Duration.ofMinutes(ring.soak()))));
     }
 
     private static BigDecimal number(double share) {

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// @param at the fleet's time
 /// @param paused absent if the fleet is running
 /// @param policy in effect afterwards
-/// @param untestedClusters those that get an update which no earlier ring has soaked, with no time between their
-///     nodes
 /// @param reported the machines whose installed update the declaration leaves open, but the fleet knows
 /// @param windowsKept the machines of a partial declaration that keep a window which it omits
 /// @param partnersKept the declared machines that stay in a group or cluster which the declaration omits
@@ -30,7 +28,6 @@ public record DeclarationResult(
         List<Change> changes,
         List<NextUpdate> next,
         Policy policy,
-        List<String> untestedClusters,
         List<RingMembers> rings,
         List<Diagnostic> ringWarnings,
         List<String> reported,
@@ -53,7 +50,6 @@ public record DeclarationResult(
                 changes,
                 updates,
                 policy,
-                untestedClusters,
                 rings,
                 Stream.concat(ringWarnings.stream(), warnings.stream())
                         .distinct()
@@ -78,7 +74,6 @@ public record DeclarationResult(
                                 .toList()),
                 next,
                 policy,
-                untestedClusters,
                 rings,
                 ringWarnings,
                 reported,
@@ -96,7 +91,6 @@ public record DeclarationResult(
                 changes,
                 next,
                 policy,
-                untestedClusters,
                 rings,
                 ringWarnings,
                 reported,

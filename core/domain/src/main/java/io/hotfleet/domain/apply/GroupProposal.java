@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param name of the group, and of its answer in [GroupAnswers]
 /// @param reason the evidence in words
-/// @param preselected whether accepting all proposals accepts this one
+/// @param preselected whether it applies unless it is declined
 @NullMarked
 public record GroupProposal(
         String name, List<String> machines, Evidence evidence, Message reason, boolean preselected, Answer answer) {
@@ -49,9 +49,9 @@ public record GroupProposal(
         return answer == Answer.ACCEPTED;
     }
 
-    /// Whether accepting all proposals would add it now.
-    public boolean awaitsAcceptance() {
-        return lacksAnswer() && preselected;
+    /// Whether the fleet has this group, with or without an answer.
+    public boolean applies() {
+        return wasAccepted() || (lacksAnswer() && preselected);
     }
 
     /// The group that accepting it adds.

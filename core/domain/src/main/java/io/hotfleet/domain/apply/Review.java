@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// What a person should read before a declaration is applied.
 ///
 /// @param risks whatever removes a protection, releases held machines, or reverts a change that was made elsewhere
-/// @param missing the protections of `hotfleet init` that a fleet of real machines lacks afterwards
 /// @param settings the changes of the policy in words, by the field of their [Change]
 /// @param machines how many the fleet has afterwards, as is `clusters`
 /// @param effect absent if the fleet is new, or its policy and members stay as they are
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "ApplyReview")
 public record Review(
         List<Text> risks,
-        List<Text> missing,
         Map<String, Text> settings,
         int machines,
         int clusters,
@@ -35,9 +33,9 @@ public record Review(
     @Schema(name = "EditConflict")
     public record Conflict(String id, Text subject, boolean kept) {}
     /// For a result that has not been reviewed.
-    public static final Review NONE = new Review(List.of(), List.of(), Map.of(), 0, 0, null, List.of());
+    public static final Review NONE = new Review(List.of(), Map.of(), 0, 0, null, List.of());
 
     public Review with(@Nullable ChangePreview previewed) {
-        return new Review(risks, missing, settings, machines, clusters, previewed, conflicts);
+        return new Review(risks, settings, machines, clusters, previewed, conflicts);
     }
 }

@@ -50,6 +50,11 @@ public final class GroupNames {
         return isOfDoubtfulCluster(name) || name.equals(NAMED_LIKE_CONTROLLERS);
     }
 
+    /// Whether the name is that of a group which tables propose.
+    public static boolean isOfProposal(String name) {
+        return Stream.of(POOL, APPLICATION, NAMES).anyMatch(owner -> name.startsWith(owner + "."));
+    }
+
     /// Whether a table may make a group of this name whenever it is read.
     public static boolean isOfTable(String name) {
         String lower = name.toLowerCase(Locale.ROOT);

@@ -225,8 +225,8 @@ public enum DiagnosticCode {
     NODE_WITHOUT_VOTE(INFO, "{cluster}: node {machines} has no vote (NodeWeight 0)"),
     WITNESS_HOST_NOT_SPECIFIED(
             WARNING,
-            "{cluster}: the host of the file-share witness is unknown, so it may be restarted while a node "
-                    + "is down; set witnessHost in the fleet file"),
+            "{cluster}: the host of the file-share witness is unknown, so a restart that needs its vote waits; "
+                    + "set witnessHost in the fleet file, or let a node's agent report it"),
     WITNESS_HOST_NOT_MANAGED(
             WARNING,
             "{cluster}: the witness host {host} is not a machine of the fleet, so Hotfleet cannot keep its "
@@ -295,10 +295,10 @@ public enum DiagnosticCode {
             WARNING,
             "{group}: the files omit or exclude these members. Unless they remain in this group of a live fleet, "
                     + "Hotfleet cannot keep their restarts apart from those of the others: {machines}"),
+    /// Only stored reports have it.
     DOMAIN_CONTROLLERS_NOT_GROUPED(
             WARNING,
-            "These domain controllers may restart at the same time as the others; list those of each domain "
-                    + "or site as a group under neverTogether: {machines}"),
+            "When this report was made, these domain controllers could restart at the same time as the others: {machines}"),
     ONLY_DOMAIN_CONTROLLER(
             WARNING,
             "The only known controller of a domain is a single point of failure, and each restart stops that domain: "
@@ -401,16 +401,26 @@ public enum DiagnosticCode {
             WARNING,
             "`exploitedDeadline` cannot be applied to every update, because CISA's catalogue or a month's CVEs have not been imported. `hotfleet import --online` fetches the catalogue and the last two months."),
     PLAN_ONE_RING(
-            WARNING, "The policy has only one ring, so no role and no update has a pilot. Add rings under `policy`."),
+            WARNING,
+            "The policy has only one ring, so no role and no update has a pilot. Without `rings`, it gets pilots."),
     SOAK_TOO_SHORT(
             WARNING,
             "Findings in error events and metrics need a soak of {hours} hours, so the next ring can open before they hold the rollout. Lengthen the soak of these rings: {rings}"),
+    PLAN_SOAK_SHORTENED(
+            WARNING,
+            "These machines follow their pilots after less than a day, because they would otherwise lose the month. For the full soak, give the pilots a window at least a day earlier: {machines}"),
+    PLAN_NO_SOAK_FITS(
+            WARNING,
+            "No soak of the pilots fits before the last window of these machines, so they get the update before it has been tried. Give the pilots an earlier window, or these machines a longer or a second one: {machines}"),
+    PLAN_CLUSTER_SOAK_SHORTENED(
+            WARNING,
+            "These machines follow their cluster's nodes or their partners after less than 30 minutes, because some would otherwise lose the month. For the full soak, give them a longer or a second window: {machines}"),
+    PLAN_OMITS_OTHER_UPDATES(
+            WARNING,
+            "These machines restart without the security updates of .NET, because their turns would otherwise not fit into the month. Give them a longer or a second window: {machines}"),
     PLAN_RING_OVERTAKEN(
             WARNING,
             "The next Patch Tuesday, {date}, overtakes ring {ring}, so its update may be superseded before it is installed. Shorten the soak times or move the windows: {machines}"),
-    PLAN_WAITS_FOR_LATE_RING(
-            WARNING,
-            "These machines lose their last window of the month to a few late servers of an earlier production ring. With `whenLate: continue` in the policy, they stop waiting once more than half of that ring has soaked the update: {machines}"),
     RINGS_LOSE_RELEASES(WARNING, "{cause}. Updates are lost on {machines}. {layout}."),
     PLAN_IN_THE_PAST(
             WARNING,
@@ -441,7 +451,13 @@ public enum DiagnosticCode {
             "Another tool installs the updates. The plan assumes that it does so as early as the rules allow."),
     PLAN_FACTS_ASSUMED(
             INFO,
-            "The files omit some prerequisites of hotpatching, which are assumed to pass. A machine that lacks one restarts. `hotfleet check` lists them."),
+            "The plan assumes that the prerequisites of hotpatching that the files omit are met; a machine that lacks one restarts. `check` and a real fleet assume this only with `hotpatching: enabled`."),
+    PLAN_ELIGIBILITY_UNKNOWN(
+            WARNING,
+            "It is unknown whether these machines can be hotpatched, so the plan gives them the cumulative update and a restart. One whose update source offers the hotpatch gets that instead. State `hotpatching: enabled` or `disabled` under `defaults`: {machines}"),
+    PLAN_WITNESS_ASSUMED(
+            WARNING,
+            "No file states the witness of these nodes' cluster, so the plan assumes that it has none. In a real fleet, a restart that needs its vote waits until an agent reports the witness, or you state `witness`: {machines}"),
     PLAN_EVENTS_IGNORED(WARNING, "The `events` of the files apply only to rehearsals, and are not part of the plan."),
     PLAN_INCOMPLETE(WARNING, "The plan ends at {time}, because it took too long to compute (hotfleet.plan.time-max)."),
     PLAN_OMITTED(
@@ -467,10 +483,6 @@ public enum DiagnosticCode {
     LATEST_UPDATE_NOT_IMPORTED(
             WARNING,
             "The catalogue lacks the latest update of {product}. Until `hotfleet import --online` adds it, it is not installed on: {machines}"),
-    OTHER_UPDATES_NOT_INSTALLED(
-            WARNING,
-            "Nobody installs the security updates of .NET: Hotfleet only lists them, and automatic updates should be off."
-                    + " Under `policy`, add the line `otherUpdates: with-restart`."),
     WINDOW_OMITS_OTHER_UPDATES(
             WARNING,
             "With `otherUpdates: with-restart`, the security updates of .NET are never installed if the window is too short for them and the Windows update together. Lengthen it to {minutes} minutes, or set `otherUpdates: install`, for: {machines}"),
@@ -482,6 +494,9 @@ public enum DiagnosticCode {
     WINDOW_IN_UTC(
             WARNING,
             "A maintenance window or freeze has no time zone, so its times are in UTC. State the fleet's zone at the top of a fleet file, such as `zone: {zone}`, or give each window its own: {machines}"),
+    COLUMN_KEEPS_APART(
+            WARNING,
+            "The column \"{heading}\" seems to name servers that back each other up, so they take turns to restart: {example}. If they may restart together, add {options}"),
     COLUMN_QUESTION(WARNING, "{question}"),
     HOST_MISSPELT(
             WARNING,

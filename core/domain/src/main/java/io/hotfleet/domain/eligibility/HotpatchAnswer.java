@@ -39,7 +39,7 @@ public enum HotpatchAnswer {
         return choice() + ":" + machine;
     }
 
-    /// Whether the machine would be held in hotpatch months for lack of this answer.
+    /// Whether only the machine's update source can show that it takes hotpatches, for lack of this answer.
     public static boolean isMissing(Facts facts) {
         Verdict verdict = Eligibility.decide(facts);
         return PRODUCTS.contains(facts.product())

@@ -73,6 +73,16 @@ public record ColumnQuestion(
         };
     }
 
+    /// Whether the proposed answer only makes servers take turns. It then applies unless the user gives the other one.
+    public boolean onlyKeepsApart() {
+        return proposal == Proposal.YES && (topic == Topic.PARTNERS || topic == Topic.DOUBTFUL_CLUSTER);
+    }
+
+    /// Sites and racks only matter for what a failure would stop.
+    public boolean canChangeRestart() {
+        return topic != Topic.SITE && topic != Topic.RACK;
+    }
+
     public Message words() {
         ColumnText text =
                 switch (topic) {
@@ -149,6 +159,11 @@ public record ColumnQuestion(
 
     public Diagnostic warning() {
         return Diagnostic.of(DiagnosticCode.COLUMN_QUESTION, withOptions());
+    }
+
+    /// Says that the proposed answer of a question that [#onlyKeepsApart] was given, and how to decline it.
+    public Diagnostic assumption() {
+        return Diagnostic.of(DiagnosticCode.COLUMN_KEEPS_APART, headings.getFirst(), example, TableAnswers.options(no));
     }
 
     /// A registered machine cannot join a cluster, but it can be kept apart from others.

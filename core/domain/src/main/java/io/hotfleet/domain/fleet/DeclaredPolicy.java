@@ -73,8 +73,6 @@ public record DeclaredPolicy(
 
     public static final DeclaredPolicy NONE = of(setting -> null);
 
-    private static final Policy DEFAULTS = Policy.DEFAULT.with(PolicySetting.RINGS, PolicySetting.RINGS.fallback());
-
     public DeclaredPolicy {
         rings = rings == null || rings.isEmpty() ? null : List.copyOf(rings);
         healthChecks = healthChecks == null ? null : List.copyOf(healthChecks);
@@ -143,7 +141,7 @@ public record DeclaredPolicy(
     }
 
     public Policy ofNewFleet() {
-        return appliedTo(DEFAULTS, NONE);
+        return appliedTo(Policy.DEFAULT, NONE);
     }
 
     /// Merges as `kubectl apply` does. An omitted setting returns to its default if the previous declaration stated
@@ -167,7 +165,7 @@ public record DeclaredPolicy(
             default ->
                 decides(setting)
                         ? setting.statedOver(live, this)
-                        : setting.setIn(owned.states(setting) ? DEFAULTS : live);
+                        : setting.setIn(owned.states(setting) ? Policy.DEFAULT : live);
         });
     }
 
@@ -175,7 +173,7 @@ public record DeclaredPolicy(
     private Map<String, String> extraWindowsOfSameMachines(Policy live, DeclaredPolicy owned) {
         Map<String, String> kept = new TreeMap<>(live.allExtraWindows());
         if (rings != null || owned.rings != null) {
-            List<Policy.Ring> after = rings == null ? List.of() : rings;
+            List<Policy.Ring> after = rings == null ? Policy.DEFAULT_RINGS : rings;
             IntStream.range(0, live.rings().size())
                     .filter(ring -> after.stream().noneMatch(live.rings().get(ring)::namesTheSameAs))
                     .forEach(ring -> kept.remove(live.ringName(ring)));

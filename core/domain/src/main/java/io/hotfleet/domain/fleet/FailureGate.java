@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullUnmarked;
 
-/// How many failures a rollout bears.
+/// How many failures a rollout bears at most. The automatic rules can stop it earlier.
 ///
 /// @param number most machines of a ring that may fail; null for any
 /// @param sharePercent largest share of a ring's machines that may fail; null for any
@@ -16,7 +16,7 @@ public record FailureGate(
 
         @Schema(
                 description =
-                        "Distinguishes a machine's own trouble from a bad update. The number must be 0 or absent, and the share absent.")
+                        "Adds no limit to the automatic rules. The number must be 0 or absent, and the share absent.")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         Boolean auto) {
     public static final FailureGate AUTO = new FailureGate(0, null, true);

@@ -125,7 +125,7 @@ public record FleetProblem(
             case "NO_AGENT" -> "/agents#download";
             case "AGENT_STUCK", "DRAINED", "ROLE_OFFLINE", "POST_SCRIPT", "NOT_READY", "CLONE" ->
                 machines.size() == 1 ? "/machines/" + machines.getFirst().machine() : "/agents";
-            case "POLICY" -> "/plan";
+            case "POLICY", "UPGRADED" -> "/plan";
             default ->
                 machines.isEmpty()
                         ? ""

@@ -12,6 +12,7 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,19 +29,20 @@ import org.jspecify.annotations.NullUnmarked;
 
 /// How updates are rolled out.
 ///
+/// @param clusterSoakMinutes null for a soak that shrinks where a machine would otherwise lose its month
 /// @param rings in the order in which they open; their shares are cumulative and end with 100 percent
 /// @param coordination null for CLUSTER
-/// @param failureGate of live fleets; null bears everything
+/// @param failureGate a limit beside the automatic rules; null for none
 /// @param missedBaseline of all products; null for each product's own
 /// @param knownIssues null for WARN
 /// @param installer of live fleets; null for HOTFLEET
 /// @param approvalRequired whether a live fleet's month waits for its approval; null for no
 /// @param slotsMax how many machines of a live fleet may hold a slot at once; null for [#SLOTS_MAX]
 /// @param onFailure what happens when the failure gate stops a rollout; null for STOP
-/// @param healthFindings null for WARN
+/// @param healthFindings null for HOLD
 /// @param healthChecks null for none
 /// @param order null for none
-/// @param otherUpdates null for REPORT
+/// @param otherUpdates null for WITH_RESTART
 /// @param excludeOtherUpdates the KBs of other updates that are never installed; null for none
 /// @param deadlineMinutes from a security update's release to its installation; null for no limit
 /// @param exploitedDeadlineMinutes the same for the fix of an exploited CVE
@@ -56,13 +58,13 @@ import org.jspecify.annotations.NullUnmarked;
 ///     beside their own window
 /// @param placements the declared hosts, racks and sites; null for none
 /// @param allowOutages the services that may stop for a host's restart that cannot avoid it; null for none
-/// @param whenLate null for WAIT
+/// @param whenLate null for CONTINUE
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @NullUnmarked
 public record Policy(
         OutOfBand outOfBand,
         IfRestartNeeded ifRestartNeeded,
-        @Schema(minimum = "0", maximum = "" + MINUTES_MAX) int clusterSoakMinutes,
+        @Schema(minimum = "0", maximum = "" + MINUTES_MAX) Integer clusterSoakMinutes,
         @Schema(maxItems = RINGS_MAX) List<Ring> rings,
         Coordination coordination,
         FailureGate failureGate,
@@ -105,7 +107,16 @@ public record Policy(
     /// The statistics need 16 whole hours after an installation, and an agent sends each hour after its end.
     public static final Duration VERDICT_SOAK = Duration.ofHours(18);
 
-    public static final Policy DEFAULT = new Policy(null, null, 0, null);
+    /// The soak of the last pilot ring, unless that states one.
+    public static final int PILOT_SOAK_MINUTES = 1_440;
+
+    public static final int CLUSTER_SOAK_MINUTES = 30;
+
+    /// Pilots for each role and product, and then the rest.
+    public static final List<Ring> DEFAULT_RINGS =
+            List.of(new Ring("pilot", 5, null, null, null, null, 1, null, null), new Ring("broad", 100, 0));
+
+    public static final Policy DEFAULT = new Policy(null, null, null, null);
 
     private static final Duration SIGNAL_WATCH_MIN = Duration.ofDays(7);
 
@@ -201,7 +212,9 @@ public record Policy(
     }
 
     /// @param sharePercent of the units that no ring names, those of the rings before included; 0 if it has no share
-    /// @param soakMinutes from the last unit's settling to the opening of the next ring
+    /// @param soakMinutes from the last unit's settling to the opening of the next ring. A policy replaces null
+    ///     by 0, except in its last pilot ring, whose soak then shrinks where a machine would otherwise lose its
+    ///     month
     /// @param machines names of machines or clusters, or patterns with `*` and `?`
     /// @param assigned the machines and clusters whose own entry in the inventory names this ring. They belong
     ///     to it even if an earlier ring matches them
@@ -214,8 +227,8 @@ public record Policy(
             @Schema(required = true, minimum = "0", maximum = "100")
             double sharePercent,
 
-            @Schema(minimum = "0", maximum = "" + MINUTES_MAX)
-            int soakMinutes,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Schema(minimum = "0", maximum = "" + MINUTES_MAX)
+            Integer soakMinutes,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> machines,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> roles,
@@ -237,14 +250,14 @@ public record Policy(
             roles = Objects.requireNonNullElse(roles, List.of());
         }
 
-        public Ring(String name, double sharePercent, int soakMinutes) {
+        public Ring(String name, double sharePercent, Integer soakMinutes) {
             this(name, sharePercent, soakMinutes, null, null, null, null, null, null);
         }
 
         public Ring(
                 String name,
                 double sharePercent,
-                int soakMinutes,
+                Integer soakMinutes,
                 List<String> machines,
                 List<String> roles,
                 List<String> assigned,
@@ -262,6 +275,25 @@ public record Policy(
                     batchPercent,
                     batchSoakMinutes,
                     null);
+        }
+
+        /// The soak in minutes, before an omitted one shrinks.
+        public int soak() {
+            return Objects.requireNonNullElse(soakMinutes, PILOT_SOAK_MINUTES);
+        }
+
+        public Ring soaking(Integer minutes) {
+            return new Ring(
+                    name,
+                    sharePercent,
+                    minutes,
+                    machines,
+                    roles,
+                    assigned,
+                    perRole,
+                    batchPercent,
+                    batchSoakMinutes,
+                    pilot);
         }
 
         Ring named(String other) {
@@ -332,7 +364,7 @@ public record Policy(
     public Policy {
         outOfBand = outOfBand == null ? PolicySetting.OUT_OF_BAND.fallback() : outOfBand;
         ifRestartNeeded = ifRestartNeeded == null ? PolicySetting.IF_RESTART_NEEDED.fallback() : ifRestartNeeded;
-        rings = rings == null || rings.isEmpty() ? List.of(new Ring("all", 100, 0)) : List.copyOf(rings);
+        rings = rings == null || rings.isEmpty() ? DEFAULT_RINGS : withSoaks(rings);
         healthChecks = healthChecks == null || healthChecks.isEmpty() ? null : List.copyOf(healthChecks);
         schedules = schedules == null ? null : Collections.unmodifiableMap(new TreeMap<>(schedules));
         ringWindows = ringWindows == null ? null : Collections.unmodifiableMap(new TreeMap<>(ringWindows));
@@ -352,7 +384,7 @@ public record Policy(
         DECLARED
     }
 
-    public Policy(OutOfBand outOfBand, IfRestartNeeded ifRestartNeeded, int clusterSoakMinutes, List<Ring> rings) {
+    public Policy(OutOfBand outOfBand, IfRestartNeeded ifRestartNeeded, Integer clusterSoakMinutes, List<Ring> rings) {
         this(
                 outOfBand,
                 ifRestartNeeded,
@@ -388,11 +420,22 @@ public record Policy(
                 null);
     }
 
+    private static List<Ring> withSoaks(List<Ring> stated) {
+        List<Ring> rings = new ArrayList<>(List.copyOf(stated));
+        int lastPilotRing = lastPilotRing(rings);
+        for (int ring = 0; ring < rings.size(); ring++) {
+            if (ring != lastPilotRing && rings.get(ring).soakMinutes() == null) {
+                rings.set(ring, rings.get(ring).soaking(0));
+            }
+        }
+        return List.copyOf(rings);
+    }
+
     public static Policy of(PolicySetting.Values values) {
         return new Policy(
                 PolicySetting.OUT_OF_BAND.from(values),
                 PolicySetting.IF_RESTART_NEEDED.from(values),
-                Objects.requireNonNullElse(PolicySetting.CLUSTER_SOAK.from(values), 0),
+                PolicySetting.CLUSTER_SOAK.from(values),
                 PolicySetting.RINGS.from(values),
                 PolicySetting.COORDINATION.from(values),
                 PolicySetting.FAILURE_GATE.from(values),
@@ -445,6 +488,10 @@ public record Policy(
 
     /// The number of the ring whose share is 100 percent.
     public int broadRing() {
+        return broadRing(rings);
+    }
+
+    private static int broadRing(List<Ring> rings) {
         int ring = 0;
         while (ring < rings.size() - 1 && rings.get(ring).sharePercent() < 100) {
             ring++;
@@ -455,7 +502,11 @@ public record Policy(
     /// The number of the first ring with `pilot: false`, or of the broad ring if that comes earlier. From there on,
     /// one machine's trouble says little about an update.
     public int productionRing() {
-        int broad = broadRing();
+        return productionRing(rings);
+    }
+
+    private static int productionRing(List<Ring> rings) {
+        int broad = broadRing(rings);
         int ring = 0;
         while (ring < broad && !rings.get(ring).refusesPilots()) {
             ring++;
@@ -466,8 +517,12 @@ public record Policy(
     /// The pilots are the machines of the rings up to this one: the first ring with a share, or a later one with
     /// `perRole`, but always before the [#productionRing]. It is -1 if the policy has no pilots.
     public int lastPilotRing() {
-        int last = productionRing() - 1;
-        int ring = Math.max(0, perRoleRing());
+        return lastPilotRing(rings);
+    }
+
+    private static int lastPilotRing(List<Ring> rings) {
+        int last = productionRing(rings) - 1;
+        int ring = Math.max(0, perRoleRing(rings));
         while (ring < last && rings.get(ring).sharePercent() == 0) {
             ring++;
         }
@@ -476,7 +531,9 @@ public record Policy(
 
     /// Whether later rings may open while this one still has late machines.
     public boolean mayPassLate(int ring) {
-        return whenLate == WhenLate.CONTINUE && ring >= productionRing() && ring < rings.size() - 1;
+        return PolicySetting.WHEN_LATE.inEffect(this) == WhenLate.CONTINUE
+                && ring >= productionRing()
+                && ring < rings.size() - 1;
     }
 
     public boolean isPilotRing(int ring) {
@@ -485,6 +542,10 @@ public record Policy(
 
     /// The number of the last ring with `perRole`; -1 if there is none.
     public int perRoleRing() {
+        return perRoleRing(rings);
+    }
+
+    private static int perRoleRing(List<Ring> rings) {
         int ring = rings.size() - 1;
         while (ring >= 0 && rings.get(ring).perRole() == null) {
             ring--;
@@ -502,7 +563,12 @@ public record Policy(
     }
 
     public boolean installsOtherUpdates() {
-        return otherUpdates != null && otherUpdates != OtherUpdates.REPORT && installer != Installer.EXTERNAL;
+        return PolicySetting.OTHER_UPDATES.inEffect(this) != OtherUpdates.REPORT && installer != Installer.EXTERNAL;
+    }
+
+    /// Whether other updates are installed, but get no restart of their own.
+    public boolean addsOtherUpdatesToRestarts() {
+        return installsOtherUpdates() && otherUpdates != OtherUpdates.INSTALL;
     }
 
     public boolean excludes(String kb) {
@@ -521,7 +587,7 @@ public record Policy(
     /// For how long after an installation a machine's signals are judged: a week, or the longest soak.
     public Duration signalWatch() {
         return Duration.ofMinutes(Math.clamp(
-                rings.stream().mapToLong(Ring::soakMinutes).max().orElse(0),
+                rings.stream().mapToLong(Ring::soak).max().orElse(0),
                 SIGNAL_WATCH_MIN.toMinutes(),
                 SIGNAL_WATCH_MAX.toMinutes()));
     }
@@ -529,7 +595,7 @@ public record Policy(
     /// The names of the pilot rings that soak for less than [#VERDICT_SOAK], unless another test ring follows.
     public List<String> shortSoaks() {
         return IntStream.range(0, productionRing())
-                .filter(ring -> rings.get(ring).soakMinutes() < VERDICT_SOAK.toMinutes() && !isTestRing(ring + 1))
+                .filter(ring -> rings.get(ring).soak() < VERDICT_SOAK.toMinutes() && !isTestRing(ring + 1))
                 .mapToObj(this::ringName)
                 .toList();
     }
@@ -602,11 +668,31 @@ public record Policy(
     }
 
     public boolean holdsOnFindings() {
-        return healthFindings == HealthFindings.HOLD;
+        return PolicySetting.HEALTH_FINDINGS.inEffect(this) == HealthFindings.HOLD;
     }
 
-    public boolean hasAutoGate() {
-        return failureGate != null && failureGate.isAuto();
+    /// The number or share that limits failures beside the automatic rules.
+    public Optional<FailureGate> failureLimit() {
+        return Optional.ofNullable(failureGate).filter(gate -> !gate.isAuto());
+    }
+
+    /// The soak between two nodes in minutes, before an omitted one shrinks.
+    public int clusterSoak() {
+        return PolicySetting.CLUSTER_SOAK.inEffect(this);
+    }
+
+    /// Whether Hotfleet has chosen the pilots and their soak, so that nobody relies on their order.
+    public boolean hasDefaultRings() {
+        return rings.equals(DEFAULT_RINGS);
+    }
+
+    public boolean omitsPilotSoak() {
+        return lastPilotRing() >= 0 && rings.get(lastPilotRing()).soakMinutes() == null;
+    }
+
+    /// False for the instance [#DEFAULT], which stands for a fleet that does not exist. A fleet's policy may equal it.
+    public boolean belongsToFleet() {
+        return this != DEFAULT;
     }
 
     /// Whether the ring is a pilot ring that has only machines that an administrator has chosen.

@@ -62,18 +62,18 @@ public final class PolicySetting<T> {
     public static final PolicySetting<Integer> CLUSTER_SOAK = new PolicySetting<>(
                     "clusterSoak", new Minutes(), Policy::clusterSoakMinutes, DeclaredPolicy::clusterSoakMinutes)
             .labelled("Soak time between cluster nodes", "Beobachtungszeit zwischen Clusterknoten")
-            .described("The pause between two nodes of a cluster.")
-            .byDefault(0)
+            .described(
+                    "The pause between two nodes of a cluster, and after the first member of a group. If it is omitted, it shrinks where a machine would otherwise lose its month.")
+            .byDefault(Policy.CLUSTER_SOAK_MINUTES)
             .shownIn(FormPart.MAIN)
             .weakenedBy(Weakening.lowering());
 
-    /// A fleet that is registered over REST without rings calls its ring `all`; both names are stored.
     public static final PolicySetting<List<Policy.Ring>> RINGS = new PolicySetting<>(
                     "rings", new Rings(), Policy::rings, DeclaredPolicy::rings)
             .labelled("Rings", "Ringe")
             .described(
-                    "In the order in which they open. Rings with machines or roles take their members first. Cumulative shares divide the rest, so the last share is 100%.")
-            .byDefault(List.of(new Policy.Ring("broad", 100, 0)))
+                    "In the order in which they open. Rings with machines or roles take their members first. Cumulative shares divide the rest, so the last share is 100%. By default, pilots of each role and product go first.")
+            .byDefault(Policy.DEFAULT_RINGS)
             .weakenedBy(Weakening::loosensRings);
 
     public static final PolicySetting<List<Policy.Order>> ORDER = new PolicySetting<>(
@@ -124,7 +124,7 @@ public final class PolicySetting<T> {
             .labelled(".NET updates", ".NET-Updates")
             .described(
                     "Whether the other security updates of Windows and .NET are only reported, are installed with the next update that restarts, or get a restart of their own.")
-            .byDefault(Policy.OtherUpdates.REPORT)
+            .byDefault(Policy.OtherUpdates.WITH_RESTART)
             .shownIn(FormPart.MAIN)
             .weakenedBy(edit ->
                     edit.before().installsOtherUpdates() && !edit.after().installsOtherUpdates());
@@ -178,14 +178,14 @@ public final class PolicySetting<T> {
                     "failureGate", new Gate(), Policy::failureGate, DeclaredPolicy::failureGate)
             .labelled("Failure limit", "Fehlergrenze")
             .described(
-                    "How many machines of a ring may fail or be unhealthy before a rollout of the live fleet stops. auto distinguishes a machine's own trouble from a bad update.")
+                    "How many machines of a ring may fail or be unhealthy before a rollout stops. The automatic rules apply in any case, and auto adds no limit to them.")
+            .byDefault(FailureGate.AUTO)
             .weakenedBy(Weakening::loosensGate);
 
     public static final PolicySetting<Policy.OnFailure> ON_FAILURE = new PolicySetting<>(
                     "onFailure", new Choice<>(Policy.OnFailure.values()), Policy::onFailure, DeclaredPolicy::onFailure)
             .labelled("Beyond the failure limit", "Beim Überschreiten der Fehlergrenze")
-            .described(
-                    "Whether a hotpatch that the failure gate stops is also blocked and removed; undo needs failureGate.")
+            .described("Whether a hotpatch that the failure gate stops is also blocked and removed.")
             .byDefault(Policy.OnFailure.STOP)
             .shownIn(FormPart.FAILURES)
             .weakenedBy(Weakening.leaving(Policy.OnFailure.UNDO));
@@ -197,7 +197,7 @@ public final class PolicySetting<T> {
                     DeclaredPolicy::healthFindings)
             .labelled("Health findings", "Zustandsbefunde")
             .described("Whether a finding in the machines' signals only warns, or also holds or stops its rollout.")
-            .byDefault(Policy.HealthFindings.WARN)
+            .byDefault(Policy.HealthFindings.HOLD)
             .shownIn(FormPart.FAILURES)
             .weakenedBy(Weakening.leaving(Policy.HealthFindings.HOLD));
 
@@ -296,8 +296,8 @@ public final class PolicySetting<T> {
                     Policy::pilotRoles,
                     DeclaredPolicy::pilotRoles)
             .labelled("Roles that get pilots", "Rollen, die Piloten erhalten")
-            .described(
-                    "Whether perRole also gives pilots to the roles that only agents report. The default is all, except in a live fleet that was created before version 0.5.")
+            .described("Whether perRole also gives pilots to the roles that only agents report.")
+            .byDefault(Policy.PilotRoles.ALL)
             .limitedTo(Scope.LIVE_ONLY)
             .shownIn(FormPart.SPECIAL_CASES)
             .weakenedBy(Weakening.choosing(Policy.PilotRoles.DECLARED));
@@ -329,7 +329,7 @@ public final class PolicySetting<T> {
             .labelled("If a production ring is late", "Wenn sich ein Produktionsring verspätet")
             .described(
                     "Whether the next ring waits for the late machines of a production ring, or continues in its last window of the month once more than half of that ring has soaked the update.")
-            .byDefault(Policy.WhenLate.WAIT)
+            .byDefault(Policy.WhenLate.CONTINUE)
             .shownIn(FormPart.SPECIAL_CASES)
             .weakenedBy(Weakening.choosing(Policy.WhenLate.CONTINUE));
 
@@ -395,9 +395,6 @@ public final class PolicySetting<T> {
     /// @param faults takes a JSON pointer within the policy, and what is wrong there
     public static void checkAll(Policy policy, BiConsumer<String, String> faults) {
         ALL.forEach(setting -> setting.check(policy, faults));
-        if (policy.onFailure() == Policy.OnFailure.UNDO && policy.failureGate() == null) {
-            faults.accept("/onFailure", "undo needs a failureGate, which decides when a rollout has failed");
-        }
         ScheduleRules.fault(policy).ifPresent(fault -> faults.accept("/" + fault.getKey(), fault.getValue()));
     }
 

@@ -25,7 +25,7 @@ public final class RingRules {
 
     public static List<Fault> check(List<Policy.Ring> rings) {
         List<Fault> faults = new ArrayList<>();
-        Policy policy = new Policy(null, null, 0, rings);
+        Policy policy = new Policy(null, null, null, rings);
         List<String> names =
                 IntStream.range(0, rings.size()).mapToObj(policy::ringName).toList();
         double before = 0;

@@ -158,7 +158,7 @@ public sealed interface SettingType<T> {
             if (gate.isAuto() && !gate.equals(FailureGate.AUTO)) {
                 faults.accept(
                         "/auto",
-                        "an automatic gate has no limit of its own; remove the number and the share, or switch auto off");
+                        "adds no limit; remove it to keep the number or share, because the automatic rules apply in any case");
             }
             if (gate.number() != null && gate.number() < 0) {
                 faults.accept("/number", "numbers must not be negative");

@@ -8,22 +8,30 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+
 /// What a fleet remembers of the rows of its tables, because a later table may list only some of the servers.
 ///
 /// @param groups by patch group, the machines that are in a ring of another name
 /// @param turns from which some entries of the policy's order follow
 /// @param waits from which further entries follow
 /// @param questions those that are not answered yet
+/// @param held by machine in lower case, the [ColumnQuestion#key] of the question for which it gets no update. Only
+///     a question that a later table has raised holds machines
 
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TableFindings(
-        Map<String, List<String>> groups, List<Turn> turns, List<Wait> waits, List<ColumnQuestion> questions) {
+        Map<String, List<String>> groups,
+        List<Turn> turns,
+        List<Wait> waits,
+        List<ColumnQuestion> questions,
+        Map<String, String> held) {
     public static final TableFindings NONE = new TableFindings(Map.of(), List.of(), List.of(), List.of());
 
     /// The machines of one ring and window that have the same position in a column of restart orders.
@@ -60,6 +68,21 @@ public record TableFindings(
         groups = Objects.requireNonNullElse(groups, Map.of());
         turns = Objects.requireNonNullElse(turns, List.of());
         questions = Objects.requireNonNullElse(questions, List.of());
+        held = Objects.requireNonNullElse(held, Map.of());
+    }
+
+    public TableFindings(
+            Map<String, List<String>> groups, List<Turn> turns, List<Wait> waits, List<ColumnQuestion> questions) {
+        this(groups, turns, waits, questions, Map.of());
+    }
+
+    public Optional<ColumnQuestion> questionHolding(String machine) {
+        String key = held.isEmpty() ? null : held.get(machine.toLowerCase(Locale.ROOT));
+        return key == null
+                ? Optional.empty()
+                : questions.stream()
+                        .filter(question -> question.key().equals(key))
+                        .findFirst();
     }
 
     public static TableFindings of(@Nullable TableChoices tables) {
@@ -76,7 +99,8 @@ public record TableFindings(
                 groups,
                 turns,
                 waits,
-                questions.stream().map(ColumnQuestion::forLiveFleet).toList());
+                questions.stream().map(ColumnQuestion::forLiveFleet).toList(),
+                held);
     }
 
     public Map<String, String> groupByMachine() {

@@ -55,6 +55,7 @@ interface Weakening<T> {
         FailureGate from = edit.from();
         FailureGate to = edit.to();
         return from != null
+                && !from.isAuto()
                 && (to == null
                         || to.isAuto()
                         || rises(from.number(), to.number())
@@ -85,7 +86,7 @@ interface Weakening<T> {
 
     private static boolean isAsCareful(Policy.Ring ring, Policy.Ring old) {
         return Objects.equals(old.name(), ring.name())
-                && ring.soakMinutes() >= old.soakMinutes()
+                && ring.soak() >= old.soak()
                 && !rises(old.batchPercent(), ring.batchPercent())
                 && !falls(old.perRole(), ring.perRole())
                 && (ring.refusesPilots() || !old.refusesPilots())

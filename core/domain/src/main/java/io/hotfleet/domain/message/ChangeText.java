@@ -93,23 +93,6 @@ public enum ChangeText implements MessageCode {
     RETIRED_RETURN(
             "These machines were retired, and come back: {0}",
             "Diese Server wurden ausgemustert und kommen zurück: {0}"),
-    LACKS_RINGS(
-            "All machines are in one ring, so none tries an update before the others",
-            "Alle Server sind in einem Ring, sodass keiner ein Update vor den anderen erprobt"),
-    LACKS_GATE(
-            "There is no failure limit, so failed machines do not stop a rollout",
-            "Es gibt keine Fehlergrenze, sodass Fehlschläge keinen Rollout stoppen"),
-    LACKS_HEALTH_HOLD(
-            "A rollout goes on even if updated machines behave worse than the others",
-            "Ein Rollout läuft weiter, auch wenn sich aktualisierte Server schlechter verhalten als die übrigen"),
-    LACKS_CLUSTER_SOAK(
-            "There is no soak between the nodes of a cluster",
-            "Zwischen den Knoten eines Clusters gibt es keine Wartezeit"),
-    LACKS_OTHER_UPDATES(
-            "Security updates for .NET are not installed", "Sicherheitsupdates für .NET werden nicht installiert"),
-    LACKS_CONTROLLER_GROUP(
-            "These domain controllers may restart together with another: {0}",
-            "Diese Domänencontroller können gleichzeitig mit einem anderen neu starten: {0}"),
     NOTE_PROTECTION_REMOVED("Removes a protection", "Entfernt einen Schutz"),
     NOTE_GROUP_TOO_SMALL(
             "Leaves these groups no more members than they need, so that none of them can restart: {0}",

@@ -154,7 +154,6 @@ public enum PageText implements MessageCode {
     PAGE_STRESS_SOAK(
             "set the soak time between cluster nodes to {0}",
             "die Beobachtungszeit zwischen Clusterknoten auf {0} setzen"),
-    PAGE_STRESS_GROUP("put {0} into one group", "{0} in eine Gruppe aufnehmen"),
     PAGE_STRESS_FEWER_AT_ONCE(
             "limit the members that may be unavailable to {0}", "die Mitglieder, die fehlen dürfen, auf {0} begrenzen"),
     PAGE_STRESS_PROPOSED_UNTESTED(
@@ -163,9 +162,6 @@ public enum PageText implements MessageCode {
     PAGE_SCENARIO_FLEET_BY_HAND(
             "The fleet was changed by hand in {0} ({1} {1|request|requests}), so the file alone may not give this result. The audit trail has the details.",
             "Die Flotte wurde in {0} von Hand geändert ({1} {1|Anfrage|Anfragen}); die Datei allein ergibt daher womöglich ein anderes Ergebnis. Das Überwachungsprotokoll nennt die Einzelheiten."),
-    PAGE_SCENARIO_HARM_UNLIMITED(
-            "Not judged, because the scenario sets no limit for harmed machines: {0}. With a failure limit, holds on health findings, and a pilot ring or a soak between cluster nodes, such an update can be stopped, but only after its first machines.",
-            "Nicht bewertet, weil das Szenario keine Grenze für geschädigte Computer enthält: {0}. Mit einer Fehlergrenze, dem Anhalten bei Befunden und einem Pilotring oder einer Beobachtungszeit zwischen Clusterknoten lässt sich ein solches Update stoppen, aber erst nach den ersten Computern."),
     PAGE_SCENARIO_PARTITION(
             "The partition cut {0} off from Hotfleet, but not from its cluster. The verdict counts no outage, but patch-service does. Take a node offline if its cluster is to lose it.",
             "Die Partition trennte {0} von Hotfleet, aber nicht vom Cluster. Das Ergebnis zählt keinen Ausfall, patch-service dagegen schon. Schalten Sie einen Knoten offline, wenn sein Cluster ihn verlieren soll."),

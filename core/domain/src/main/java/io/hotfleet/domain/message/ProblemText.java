@@ -47,6 +47,9 @@ public enum ProblemText implements MessageCode {
     TITLE_RESTORED("Fleet paused after a restore", "Flotte nach einer Wiederherstellung angehalten"),
     TITLE_PAUSED("Rollout paused", "Rollout angehalten"),
     TITLE_APPROVAL("Approval needed", "Genehmigung erforderlich"),
+    TITLE_QUESTION("A question about a table is open", "Eine Frage zu einer Tabelle ist offen"),
+    TITLE_UPGRADED(
+            "The upgrade has changed the fleet’s defaults", "Das Upgrade hat die Standardwerte der Flotte geändert"),
     TITLE_POLICY(
             "The policy cannot patch every ring in time",
             "Die Richtlinie kann nicht jeden Ring rechtzeitig aktualisieren"),
@@ -104,9 +107,6 @@ public enum ProblemText implements MessageCode {
     CAUSE_RESTORED(
             "The fleet was restored from a backup. Blocks, undos, holds and freezes that were added after the backup are lost.",
             "Die Flotte wurde aus einer Sicherung wiederhergestellt. Blockierungen, Rücknahmen, Sperren und Sperrzeiten, die nach der Sicherung hinzukamen, sind verloren."),
-    CAUSE_RING_LACKS_PILOTS(
-            "The ring {0} lacks a pilot for a role or product, because moving one into it would change that machine's maintenance window.",
-            "Dem Ring {0} fehlt ein Pilot für eine Rolle oder ein Produkt, weil ein Wechsel in diesen Ring das Wartungsfenster des Computers ändern würde."),
     CAUSE_RING_EMPTY(
             "The ring {0} has no machine, because moving one into it would change that machine's maintenance window.",
             "Der Ring {0} hat keinen Computer, weil ein Wechsel in diesen Ring das Wartungsfenster des Computers ändern würde."),
@@ -333,6 +333,46 @@ public enum ProblemText implements MessageCode {
     DO_REVIEW_RESTORE(
             "Repeat the decisions that you have made since the backup.",
             "Wiederholen Sie die Entscheidungen, die Sie seit der Sicherung getroffen haben."),
+    DO_ANSWER_QUESTION(
+            "Upload the table again and answer the question. The machines that are listed get no update until then.",
+            "Laden Sie die Tabelle erneut hoch, und beantworten Sie die Frage. Die aufgeführten Computer erhalten bis dahin kein Update."),
+    DO_STATE_WITNESS(
+            "Enter the cluster’s witness under Services or in the fleet file, or install the current agent on a node, which reports it.",
+            "Tragen Sie den Zeugen des Clusters unter Dienste oder in der Flottendatei ein, oder installieren Sie auf einem Knoten den aktuellen Agent, der ihn meldet."),
+    UPGRADE_PILOTS(
+            "From the next rollout on, pilots get each update first.",
+            "Ab dem nächsten Rollout erhalten Piloten jedes Update zuerst."),
+    UPGRADE_CLUSTER_SOAK(
+            "The nodes of a cluster, and partners, follow each other after 30 minutes.",
+            "Die Knoten eines Clusters und Partner folgen einander nach 30 Minuten."),
+    UPGRADE_GATE(
+            "A rollout stops when its update harms machines.",
+            "Ein Rollout stoppt, wenn sein Update Computern schadet."),
+    UPGRADE_FINDINGS("A health finding holds its rollout.", "Ein Befund hält seinen Rollout an."),
+    UPGRADE_LATE_RINGS(
+            "A few late servers no longer cost a later ring its month.",
+            "Einzelne verspätete Server kosten einen späteren Ring nicht mehr seinen Monat."),
+    UPGRADE_OTHER_UPDATES(
+            "The security updates of .NET are still only listed. Should Hotfleet install them?",
+            "Die Sicherheitsupdates für .NET werden weiterhin nur aufgelistet. Soll Hotfleet sie installieren?"),
+    UPGRADE_ANY_TIME(
+            "Some machines have no maintenance window. May they restart at any time?",
+            "Einige Computer haben kein Wartungsfenster. Dürfen sie jederzeit neu starten?"),
+    UPGRADE_UTC(
+            "Some maintenance windows are in UTC. Is that the zone that you meant?",
+            "Einige Wartungsfenster gelten in UTC. Ist das die gewünschte Zeitzone?"),
+    UPGRADE_WITNESS(
+            "Some clusters are assumed to have no witness, or one outside the fleet, until an agent reports it. Is that right?",
+            "Für einige Cluster wird kein Zeuge oder einer außerhalb der Flotte angenommen, bis ein Agent ihn meldet. Stimmt das?"),
+    UPGRADE_FACTS(
+            "Prerequisites that a fleet file omitted are still assumed to pass. If hotpatching is enabled, does your file say “hotpatching: enabled”?",
+            "Voraussetzungen, die eine Flottendatei auslässt, gelten weiterhin als erfüllt. Falls Hotpatching aktiviert ist: Enthält Ihre Datei „hotpatching: enabled“?"),
+    UPGRADE_HEARTBEATS(
+            "No machine has sent a heartbeat yet, so one that fails still counts as up. Can your machines send heartbeats?",
+            "Noch kein Computer hat einen Heartbeat gesendet, daher gilt ein ausgefallener weiter als verfügbar. Können Ihre Computer Heartbeats senden?"),
+    DO_REVIEW_UPGRADE(
+            "Review the new plan. This notice ends when you save the policy, or after five weeks.",
+            "Prüfen Sie den neuen Plan. Dieser Hinweis endet, wenn Sie die Richtlinie speichern, oder nach fünf Wochen."),
     DO_CHOOSE_PILOTS(
             "Choose machines that may try updates first, and move them into that ring.",
             "Wählen Sie Computer, die Updates zuerst erproben dürfen, und verschieben Sie sie in diesen Ring."),

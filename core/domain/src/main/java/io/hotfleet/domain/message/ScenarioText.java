@@ -66,9 +66,6 @@ public enum ScenarioText implements MessageCode {
             "The fleet was changed by hand in {0} ({1} {1|request|requests}), so the file alone may not give this result. `hotfleet audit` has the details.",
             "Die Flotte wurde in {0} von Hand geändert ({1} {1|Anfrage|Anfragen}); die Datei allein ergibt daher womöglich ein anderes Ergebnis. `hotfleet audit` nennt die Einzelheiten."),
     SCENARIO_OUTAGE("Outage: {0}.", "Ausfall: {0}."),
-    SCENARIO_HARM_UNLIMITED(
-            "Not judged, because `expect` has no limit for `harmed`: {0}. With `failureGate: auto`, `healthFindings: hold`, and a pilot ring or `clusterSoak`, such an update can be stopped, but only after its first machines.",
-            "Nicht bewertet, weil `expect` keine Grenze für `harmed` enthält: {0}. Mit `failureGate: auto`, `healthFindings: hold` und einem Pilotring oder `clusterSoak` lässt sich ein solches Update stoppen, aber erst nach den ersten Computern."),
     SCENARIO_PARTITION(
             "The partition cut {0} off from Hotfleet, but not from its cluster. The verdict counts no outage, but patch-service does. Use `offline` for a node that its cluster loses.",
             "Die Partition trennte {0} von Hotfleet, aber nicht vom Cluster. Das Ergebnis zählt keinen Ausfall, patch-service dagegen schon. Verwenden Sie `offline` für einen Knoten, den sein Cluster verliert."),

@@ -44,8 +44,8 @@ public enum SetupText implements MessageCode {
             "add a ring for such a group to the policy, or leave it out with --leave-out group=NAME",
             "fügen Sie der Richtlinie einen Ring für eine solche Gruppe hinzu, oder lassen Sie sie mit --leave-out group=NAME aus"),
     PILOTS_ARE(
-            "The pilots are the servers of {0}. The others wait until these have run an update for {1}.",
-            "Die Piloten sind die Server von {0}. Die übrigen warten, bis ein Update dort {1} gelaufen ist."),
+            "The pilots are the servers of {0}. The others wait until these have run an update for {1}, unless that costs them the month.",
+            "Die Piloten sind die Server von {0}. Die übrigen warten, bis ein Update dort {1} gelaufen ist, sofern sie das nicht den Monat kostet."),
     PILOTS_BY_WINDOW(
             "These servers get an update first, because they have the earliest window: {0}. If they are no test servers, name others",
             "Diese Server erhalten ein Update zuerst, weil sie das früheste Wartungsfenster haben: {0}. Wenn sie keine Testserver sind, nennen Sie andere"),

@@ -29,7 +29,6 @@ public enum StressText implements MessageCode {
             "No soak or gate that was tried helps.", "Keine der erprobten Einstellungen der Richtlinie hilft."),
     STRESS_REMAINS("It then still stops {0}.", "Ein Ausfall bleibt möglich, {0}."),
     STRESS_SOAK("set clusterSoak: {0}", "clusterSoak: {0} setzen"),
-    STRESS_GROUP("put {0} into one neverTogether group", "{0} in eine neverTogether-Gruppe aufnehmen"),
     STRESS_DYNAMIC_QUORUM("switch dynamic quorum on", "das dynamische Quorum einschalten"),
     STRESS_ADD_WITNESS("add a cloud witness", "einen Cloudzeugen hinzufügen"),
     STRESS_MOVE_WITNESS(

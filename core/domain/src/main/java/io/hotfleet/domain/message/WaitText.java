@@ -10,8 +10,8 @@ public enum WaitText implements MessageCode {
             "the entitlement of {0} expired at {1}; check that licensing-service is available",
             "die Berechtigung von {0} ist am {1} abgelaufen; prüfen Sie, ob licensing-service verfügbar ist"),
     ELIGIBILITY_UNKNOWN(
-            "it is unknown whether {0} can be hotpatched; apply an inventory with its missing facts",
-            "ob {0} hotpatchfähig ist, ist unbekannt; wenden Sie ein Inventar mit den fehlenden Angaben an",
+            "it is unknown whether {0} can be hotpatched; it waits until its update source shows that, or an inventory has its missing facts",
+            "ob {0} hotpatchfähig ist, ist unbekannt; der Computer wartet, bis seine Updatequelle das zeigt oder ein Inventar die fehlenden Angaben enthält",
             "it is unknown whether {0} can be hotpatched; report the facts for {1} to licensing-service"),
     HOTPATCH_MISSING(
             "the catalogue has no hotpatch for {0}; import it, or install the cumulative update instead",
@@ -109,6 +109,12 @@ public enum WaitText implements MessageCode {
     WITNESS_OFFLINE(
             "the witness is offline, so the cluster or its storage pool needs {0} for quorum",
             "der Zeuge ist offline, daher braucht der Cluster oder sein Speicherpool {0} für das Quorum"),
+    QUESTION_IS_OPEN(
+            "{0} is held until the question about the column \"{1}\" is answered",
+            "{0} wird zurückgehalten, bis die Frage zur Spalte „{1}“ beantwortet ist"),
+    WITNESS_IS_UNKNOWN(
+            "while {0} restarts, the cluster {1} depends on its witness, whose place is unknown; state its witness and the share’s server, or let a node’s agent report them",
+            "während {0} neu startet, hängt der Cluster {1} von seinem Zeugen ab, dessen Ort unbekannt ist; geben Sie den Zeugen und den Server der Freigabe an, oder lassen Sie beides vom Agent eines Knotens melden"),
     WITNESS_FAILED(
             "an agent reports that the witness of {0} is not online; bring it online, or replace it",
             "ein Agent meldet, dass der Zeuge von {0} nicht online ist; schalten Sie ihn online, oder ersetzen Sie ihn"),

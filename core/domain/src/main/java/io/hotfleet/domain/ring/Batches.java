@@ -2,9 +2,6 @@ package io.hotfleet.domain.ring;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.domain.time.PatchTuesday;
-import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -21,10 +18,6 @@ import java.util.stream.IntStream;
 /// A batch waits for the one before it, so batches follow the maintenance windows. If every batch had a machine of
 /// every window, each would take a week, or a month.
 final class Batches {
-    /// Any Patch Tuesday will do; a fixed one keeps the batches the same from month to month.
-    private static final long REFERENCE =
-            Minutes.of(PatchTuesday.releaseInstant(PatchTuesday.of(YearMonth.of(2026, 1))));
-
     /// Greater than any batch's number.
     private static final int RING_STRIDE = 1_000;
 
@@ -81,13 +74,10 @@ final class Batches {
             int[] rings,
             UnitOrder order,
             List<MaintenanceWindow> ofRings) {
-        Map<MaintenanceWindow, Long> starts = new HashMap<>();
+        WindowOpenings openings = new WindowOpenings();
         long[] opens = IntStream.range(0, rings.length)
                 .mapToObj(unit -> Optional.ofNullable(units.get(unit).window()).orElse(ofRings.get(rings[unit])))
-                .mapToLong(own -> own == null
-                        ? 0
-                        : starts.computeIfAbsent(
-                                own, window -> window.at(REFERENCE).start()))
+                .mapToLong(openings::of)
                 .toArray();
         List<Integer> sorted = new ArrayList<>(shuffled);
         sorted.sort((one, other) -> rings[one] == rings[other]

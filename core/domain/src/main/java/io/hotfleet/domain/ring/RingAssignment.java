@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 /// 2. Shares divide the rest by a hash of seed and name. A unit that already has a ring keeps it.
 /// 3. The order moves a unit into the ring of those that it waits for. If a ring names the waiting unit, the others
 ///    move up to it instead.
-/// 4. A ring with `perRole` takes pilots from later rings, and then fills its share. So does a ring that has lost all
-///    its units. A unit that already has a ring moves only if [Moves] allows it.
+/// 4. A ring with `perRole` takes pilots from later rings, the earliest window first, and then fills its share. So does
+///    a ring that has lost all its units. A unit that already has a ring moves only if [Moves] allows it.
 ///
 /// The result does not depend on the order of the list, and assigning again with the [#kept] rings changes nothing.
 public final class RingAssignment {
@@ -68,9 +68,7 @@ public final class RingAssignment {
         this.named = new NamedRings(units, policy);
         this.order = new UnitOrder(units, policy.orders());
         this.shuffled = shuffled(units, seed);
-        Map<Boolean, List<Integer>> byCluster = shuffled.stream()
-                .collect(Collectors.groupingBy(unit -> units.get(unit).cluster(), TreeMap::new, Collectors.toList()));
-        this.preferred = byCluster.values().stream().flatMap(List::stream).toList();
+        this.preferred = preferredAsPilots(units, shuffled);
         this.traits = new Traits(units, policy.perRoleRing() < 0 ? List.of() : preferred);
         this.sizes = new int[policy.rings().size()];
         this.chosen = named.rings.clone();
@@ -164,6 +162,10 @@ public final class RingAssignment {
                 .forEach((ring, moved) ->
                         warnings.add(Diagnostic.of(DiagnosticCode.RING_MOVED_BY_ORDER, policy.ringName(ring))
                                 .about(machines(moved))));
+        if (policy.hasDefaultRings()) {
+            // Nobody has asked for these pilots. A plan names the roles that lack one.
+            return warnings;
+        }
         int pilots = policy.perRoleRing();
         if (pilots >= 0
                 && units.size() > 1
@@ -330,6 +332,22 @@ public final class RingAssignment {
     /// Pilots come from the front of a group, so the search begins at its end.
     private boolean leavesOne(List<Integer> group, int unit, int ring) {
         return group.reversed().stream().anyMatch(other -> other != unit && rings[other] > ring);
+    }
+
+    /// Stand-alone servers come before clusters, and among each, the earliest window comes first.
+    private static List<Integer> preferredAsPilots(List<RingUnit> units, List<Integer> shuffled) {
+        WindowOpenings openings = new WindowOpenings();
+        Map<Long, List<Integer>> servers = new TreeMap<>();
+        Map<Long, List<Integer>> clusters = new TreeMap<>();
+        for (Integer position : shuffled) {
+            RingUnit unit = units.get(position);
+            (unit.cluster() ? clusters : servers)
+                    .computeIfAbsent(openings.of(unit.window()), absent -> new ArrayList<>())
+                    .add(position);
+        }
+        return Stream.concat(servers.values().stream(), clusters.values().stream())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static List<Integer> shuffled(List<RingUnit> units, long seed) {

@@ -25,7 +25,6 @@ class DeclarationResultTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(),
                 Review.NONE);
 
         assertThat(own.and(false, List.of(machines(Change.Action.EXTRA, "omitted", "retired")))

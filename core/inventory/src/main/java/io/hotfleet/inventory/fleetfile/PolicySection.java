@@ -27,10 +27,7 @@ final class PolicySection {
     private PolicySection() {}
 
     static void read(Value value, InventoryFile inventory, FileErrors errors) {
-        boolean hasGate = value instanceof Value.Mapping mapping
-                && Headings.among(mapping.fields().keySet(), PolicySetting.FAILURE_GATE.key())
-                        .isPresent();
-        errors.read(value, valid -> read(valid, hasGate, inventory));
+        errors.read(value, valid -> read(valid, inventory));
     }
 
     /// Reads a setting that is a section of its own.
@@ -42,8 +39,7 @@ final class PolicySection {
         inventory.settings().states(section, value.place());
     }
 
-    /// @param hasGate whether the file states a failure gate, even one that is not accepted
-    private static void read(Value value, boolean hasGate, InventoryFile inventory) {
+    private static void read(Value value, InventoryFile inventory) {
         for (PolicySetting<?> setting : PolicySetting.ALL) {
             if (setting.isOwnSection()
                     && value instanceof Value.Mapping mapping
@@ -67,11 +63,6 @@ final class PolicySection {
             return read;
         });
         inventory.settings().policy(stated);
-        if (stated.onFailure() == Policy.OnFailure.UNDO && !hasGate) {
-            throw fields.get(PolicySetting.ON_FAILURE.key())
-                    .place()
-                    .invalid("undo needs a failureGate in the same policy, such as failureGate: auto");
-        }
     }
 
     /// A schedule under `hotpatchWindow` is the setting `hotpatchSchedule`, which implies `keep`.

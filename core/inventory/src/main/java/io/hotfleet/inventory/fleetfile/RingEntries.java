@@ -108,7 +108,7 @@ final class RingEntries {
         return new Policy.Ring(
                 entry.require("name", "a name such as canary").asWritten(Names.SPELLING, Names.ACCEPTED),
                 Objects.requireNonNullElse(optional(entry, "share", Amounts::percent), 0.0),
-                Objects.requireNonNullElse(optional(entry, "soak", Amounts::minutes), 0),
+                optional(entry, "soak", Amounts::minutes),
                 optional(entry, "machines", RingEntries::names),
                 optional(entry, "roles", roles -> items(roles, "a list of roles such as [erp]")
                         .map(role -> role.asWritten(ROLE, "a role such as erp"))

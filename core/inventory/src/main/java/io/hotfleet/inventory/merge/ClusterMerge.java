@@ -66,7 +66,8 @@ final class ClusterMerge {
                 files.stream().anyMatch(file -> file.kind == InventoryFile.Kind.FLEET_FILE),
                 new HashSet<>(),
                 new HashSet<>(),
-                new HashSet<>());
+                new HashSet<>(),
+                new HashMap<>());
         this.conflicts = conflicts;
         this.aliases = ClusterAliases.of(files, conflicts);
         for (InventoryFile file : files) {
@@ -240,6 +241,9 @@ final class ClusterMerge {
         }
         if (quorum.witness() != null) {
             stated.witnesses().add(entry.name);
+        }
+        if (quorum.outsideHost() != null) {
+            stated.outsideShares().put(entry.name, quorum.outsideHost());
         }
         if (entry.roles != null || entry.groups != null) {
             stated.roles().add(entry.name);

@@ -3,9 +3,12 @@ package io.hotfleet.inventory.merge;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableAnswers;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.VSphereGuest;
 import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -20,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +65,9 @@ public final class ColumnFindings {
     final Map<String, VSphereGuest> vSphereGuests = new LinkedHashMap<>();
 
     private final Map<ColumnUse, Map<String, String>> labels = new EnumMap<>(ColumnUse.class);
+
+    /// By heading, the machines with each cell. It is filled only for a live fleet.
+    private final Map<String, Map<String, List<String>>> rows = new HashMap<>();
 
     private @Nullable FleetInvalid unreadSchedule;
     private boolean onlyWithoutWindow;
@@ -148,6 +155,32 @@ public final class ColumnFindings {
 
     public List<ColumnQuestion> questions() {
         return questions;
+    }
+
+    /// @param byCell the machines that have a cell in the column
+    public void rows(String heading, Map<String, List<String>> byCell) {
+        rows.put(heading, byCell);
+    }
+
+    boolean asks(String key) {
+        return questions.stream().anyMatch(question -> question.key().equals(key));
+    }
+
+    /// Those with a cell in the question's columns. If its answer names cells, only those count.
+    Stream<String> machinesConcernedBy(ColumnQuestion question) {
+        List<String> withCell = new ArrayList<>();
+        List<String> withNamedCell = new ArrayList<>();
+        for (String heading : question.headings()) {
+            rows.getOrDefault(heading, Map.of()).forEach((cell, machines) -> {
+                withCell.addAll(machines);
+                if (question.yes().stream()
+                        .anyMatch(choice -> choice.endsWith(
+                                TableChoices.CELL + TableAnswers.cell(PlainText.of(heading), PlainText.of(cell))))) {
+                    withNamedCell.addAll(machines);
+                }
+            });
+        }
+        return (withNamedCell.isEmpty() ? withCell : withNamedCell).stream();
     }
 
     /// Sheets with the same columns share their questions.

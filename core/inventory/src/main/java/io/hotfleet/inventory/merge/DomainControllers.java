@@ -150,9 +150,8 @@ final class DomainControllers {
         return machine.with(machine.facts().with(Fact.ROLES, String.join(",", roles)));
     }
 
-    /// @param autoGate whether the policy has the automatic gate, which keeps the remaining controllers apart
     /// @param ofSetup whether the controllers form a group although only their role or name identifies them
-    void group(List<Machine> machines, GroupMerge groups, Conflicts conflicts, boolean autoGate, boolean ofSetup) {
+    void group(List<Machine> machines, GroupMerge groups, Conflicts conflicts, boolean ofSetup) {
         Set<String> declared = groups.members(Kind.DOMAIN_CONTROLLERS);
         List<String> controllers = withRole(machines);
         ControllerDomains domains = Fleet.controllerDomains(machines, groups.toList());
@@ -161,7 +160,7 @@ final class DomainControllers {
                 && ungrouped(controllers, groups.toList()).equals(controllers);
         if (ofSetup && haveNoGroup) {
             byDomain.computeIfAbsent("", unused -> new TreeSet<>()).addAll(controllers);
-        } else if (byDomain.size() > 1 && autoGate) {
+        } else if (byDomain.size() > 1) {
             // A group of their own would let them restart together with the controllers of their domain.
             byDomain.remove("");
         }
@@ -189,13 +188,6 @@ final class DomainControllers {
         });
         if (!declared.containsAll(guessed.doubtful())) {
             keepDoubtfulApart(controllers, groups);
-        }
-        List<String> loose = ungrouped(controllers, groups.toList()).stream()
-                .filter(name -> !domains.isCertainlySole(name))
-                .toList();
-        if (!loose.isEmpty() && !autoGate) {
-            conflicts.add(
-                    Diagnostic.of(DiagnosticCode.DOMAIN_CONTROLLERS_NOT_GROUPED).about(loose));
         }
     }
 

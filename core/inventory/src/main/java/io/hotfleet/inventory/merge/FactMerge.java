@@ -7,6 +7,7 @@ import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Installed;
 import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.inventory.fact.FactSheet;
@@ -22,16 +23,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Merges what several files say about a machine into one set of facts.
 ///
 /// In order of precedence: a value that an export proves or a person states, a [Hint], and the defaults of the fleet
 /// files. If a person's file conflicts with another file, the later one wins. If two exports conflict, the fact is
 /// unknown, so that the order of files and rows never decides. Installed updates add up, and the newest build counts.
-/// What is still open takes its passing value if only fleet files name the machine, and is otherwise unknown.
+/// What is still open is unknown, unless only fleet files name the machine; see [OmittedFacts] for its prerequisites.
 final class FactMerge {
     /// What a version of Windows brings along: an older one than another source measured says nothing any more.
     private static final Set<Fact> OF_A_VERSION = EnumSet.of(Fact.PRODUCT, Fact.EDITION, Fact.OS_BUILD, Fact.BUILD);
+
+    private static final Set<Fact> PREREQUISITES =
+            Gate.DECIDED_BY_FACTS.stream().map(Gate::fact).collect(Collectors.toSet());
 
     private final Map<Facts, Facts> interned = new HashMap<>();
     private final Map<Single, Hints.Weighed> singles = new HashMap<>();
@@ -76,7 +81,7 @@ final class FactMerge {
             FactSheet known = together(machine, statements).over(defaults.facts());
             weighed = settle(
                     hearsay.doubted(machine, known),
-                    new Defaults.Block(FactSheet.EMPTY, null, null),
+                    new Defaults.Block(FactSheet.EMPTY, null, null, false),
                     described,
                     inFleetFile);
         } else {
@@ -253,12 +258,15 @@ final class FactMerge {
         }
         Map<Fact, String> values = new EnumMap<>(Fact.class);
         Map<Fact, String> implied = evidence.candidates().isEmpty() ? block.implied(known) : Map.of();
+        // A version of Windows without hotpatches has no prerequisites that anybody needs to find out.
+        boolean passes =
+                block.passesOmitted() || Product.predatesHotpatching(product) || Product.SERVER_2022.is(product);
         for (Fact fact : Fact.WRITTEN) {
             if (known.get(fact) != null) {
                 values.put(fact, Fact.fromJson(known.get(fact)));
             } else if (implied.containsKey(fact)) {
                 values.put(fact, implied.get(fact));
-            } else if (described || fact == Fact.ROLES) {
+            } else if (fact == Fact.ROLES || (described && (passes || !PREREQUISITES.contains(fact)))) {
                 values.put(fact, Passing.value(fact, known));
             }
         }

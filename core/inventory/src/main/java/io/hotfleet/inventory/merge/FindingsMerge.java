@@ -19,8 +19,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-/// Adds the [TableFindings] of a reading to the policy, with the order that follows from them. As with facts, a live
-/// fleet keeps what the tables do not mention. Entries of the order that no table has made stay as they are.
+
+/// Adds the [TableFindings] of a reading to the policy, with the order that follows from them. As with facts, a
+/// live fleet keeps what the tables do not mention. Entries of the order that no table has made stay as they are.
 ///
 /// @param prunes whether the machines that the files omit leave the live fleet
 
@@ -37,10 +38,11 @@ record FindingsMerge(
     /// @param patchGroups by machine; empty if its ring has the group's name
     DeclaredPolicy added(DeclaredPolicy stated, Map<String, String> patchGroups) {
         TableFindings before = TableFindings.of(live.tables());
-        Policy policy = live.equals(Policy.DEFAULT) ? stated.ofNewFleet() : stated.appliedTo(live, DeclaredPolicy.NONE);
+        Policy policy = stated.appliedTo(live, DeclaredPolicy.NONE);
         TableFindings ordered = new TableOrder(this, before, policy).merged();
-        TableFindings found =
-                new TableFindings(groups(before, patchGroups), ordered.turns(), ordered.waits(), questions(before));
+        List<ColumnQuestion> open = questions(before);
+        TableFindings found = new TableFindings(
+                groups(before, patchGroups), ordered.turns(), ordered.waits(), open, held(before, open));
         if (found.equals(TableFindings.NONE) && before.equals(found)) {
             return stated;
         }
@@ -82,6 +84,33 @@ record FindingsMerge(
                 .filter(question ->
                         question.headings().stream().map(Headings::key).noneMatch(settled::contains));
         return Stream.concat(ColumnFindings.questions(files).stream(), earlier).toList();
+    }
+
+    /// A question with which the fleet has already run holds nothing when the same column is read again.
+    private Map<String, String> held(TableFindings before, List<ColumnQuestion> open) {
+        Set<String> harmless = before.questions().stream()
+                .map(ColumnQuestion::forLiveFleet)
+                .map(ColumnQuestion::key)
+                .collect(Collectors.toCollection(HashSet::new));
+        harmless.removeAll(Set.copyOf(before.held().values()));
+        Map<String, String> held = new TreeMap<>(before.held());
+        Set<String> openKeys = open.stream().map(ColumnQuestion::key).collect(Collectors.toSet());
+        held.values().retainAll(openKeys);
+        for (InventoryFile file : live.belongsToFleet() ? files : List.<InventoryFile>of()) {
+            file.machineNames()
+                    .flatMap(name -> lookup.find(name).stream())
+                    .forEach(name -> held.computeIfPresent(
+                            NameIndex.lower(name), (unused, key) -> file.columns.asks(key) ? null : key));
+            for (ColumnQuestion question : file.columns.questions) {
+                if (question.canChangeRestart() && !harmless.contains(question.key())) {
+                    file.columns
+                            .machinesConcernedBy(question)
+                            .flatMap(name -> lookup.find(name).stream())
+                            .forEach(name -> held.put(NameIndex.lower(name), question.key()));
+                }
+            }
+        }
+        return held;
     }
 
     boolean leaves(String machine) {

@@ -192,8 +192,8 @@ final class GroupCandidates {
         return groups.flatMap(group -> group.machines().stream()).collect(Collectors.toSet());
     }
 
-    /// A column is read as pools only on request, which is the answer for all of them. Similar names are preselected
-    /// only when a plan has shown that they cost no window.
+    /// A column is read as pools only on request, which is the answer for all of them. [GroupProposals] preselects
+    /// similar names if they cost no window.
     private GroupProposal proposal(Part part, Evidence evidence, Message reason) {
         Answer answer = Answer.OPEN;
         if (answers.declines(part.name())) {

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
@@ -8,9 +9,11 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.GroupAnswers;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
@@ -35,7 +38,13 @@ import org.jspecify.annotations.NullMarked;
 /// A pilot that serves production counts as production, so only the name of a server's patch group, ring or environment
 /// makes it a test server.
 @NullMarked
-record GroupProposals(List<InventoryFile> files, List<Machine> machines, MachineLookup lookup, GroupAnswers answers) {
+record GroupProposals(
+        List<InventoryFile> files,
+        List<Machine> machines,
+        MachineLookup lookup,
+        GroupAnswers answers,
+        Assumptions assumed) {
+    private static final int SECONDS_A_MINUTE = 60;
 
     /// Whether the fleet has groups that only the proposals can supply.
     boolean mayAddGroups() {
@@ -49,9 +58,9 @@ record GroupProposals(List<InventoryFile> files, List<Machine> machines, Machine
     /// @param policy with the rings and the placements that the machines will have
     /// @param patchGroups by machine; empty or absent if its ring has the group's name
     List<GroupProposal> among(List<MachineGroup> groups, Policy policy, Map<String, String> patchGroups) {
-        // An exported fleet file lists the accepted groups too, and the table beside it may add members to them.
+        // An exported fleet file lists the proposed groups too, and the table beside it may add members to them.
         Set<String> grouped = groups.stream()
-                .filter(group -> !answers.accepts(group.name()) && !group.name().startsWith(GroupNames.POOL + "."))
+                .filter(group -> !GroupNames.isOfProposal(group.name()))
                 .flatMap(group -> group.machines().stream())
                 .collect(Collectors.toSet());
         Set<String> hosts = policy.allPlacements().stream()
@@ -59,7 +68,12 @@ record GroupProposals(List<InventoryFile> files, List<Machine> machines, Machine
                 .filter(Objects::nonNull)
                 .map(HostName::label)
                 .collect(Collectors.toSet());
-        Set<String> testServers = testServers(policy, patchGroups);
+        FleetRings rings = new FleetRings(
+                machines,
+                policy.with(PolicySetting.ORDER, List.of()),
+                FleetRings.DEFAULT_SEED,
+                machine -> RingUnit.Takes.UNKNOWN);
+        Set<String> testServers = testServers(policy, rings, patchGroups);
         Map<String, String> pools = labels(ColumnUse.POOL);
         Map<String, String> applications = labels(ColumnUse.APPLICATION);
         // A column may spell a domain otherwise than DNS does, so the two are not mixed.
@@ -84,14 +98,62 @@ record GroupProposals(List<InventoryFile> files, List<Machine> machines, Machine
                         RoleSides.hasOne(machine)));
             }
         }
-        List<GroupProposal> all = new GroupCandidates(servers, answers).toList();
+        Map<String, MaintenanceWindow> windows = windows(policy, rings);
+        List<GroupProposal> all = new GroupCandidates(servers, answers)
+                .toList().stream()
+                        .map(proposal -> judged(proposal, windows, policy))
+                        .toList();
         long answered = all.stream().filter(one -> !one.lacksAnswer()).count();
         return all.stream()
-                .sorted(Comparator.comparing(GroupProposal::lacksAnswer))
+                .sorted(Comparator.comparing(GroupProposal::lacksAnswer).thenComparing(one -> !one.preselected()))
                 .limit(Math.max(answered, TableChoices.ENTRIES_MAX))
                 .sorted(Comparator.comparing(GroupProposal::evidence)
                         .thenComparing(GroupProposal::name, String.CASE_INSENSITIVE_ORDER))
                 .toList();
+    }
+
+    /// Similar names are weak evidence, so they apply by default only if all turns fit into one opening of their
+    /// window.
+    private GroupProposal judged(GroupProposal proposal, Map<String, MaintenanceWindow> windows, Policy policy) {
+        if (proposal.evidence() != GroupProposal.Evidence.NAMES || !proposal.lacksAnswer()) {
+            return proposal;
+        }
+        Map<MaintenanceWindow, Integer> turns = new HashMap<>();
+        proposal.machines().stream()
+                .filter(windows::containsKey)
+                .forEach(name -> turns.merge(windows.get(name), 1, Integer::sum));
+        boolean fits = turns.entrySet().stream()
+                .allMatch(shared -> shared.getValue() == 1
+                        || seconds(shared.getValue(), policy) <= shared.getKey().seconds());
+        return fits ? proposal.preselecting() : proposal.costingAWindow();
+    }
+
+    /// The last turn begins only if it would still fit at its longest.
+    private long seconds(int turns, Policy policy) {
+        long usual =
+                (long) assumed.cumulativeInstall().seconds() + assumed.restart().seconds();
+        long longest = assumed.longestSeconds(assumed.cumulativeInstall(), true, 0);
+        if (policy.installsOtherUpdates()) {
+            usual += assumed.furtherInstall().seconds();
+            longest += assumed.furtherInstall().longestSeconds();
+        }
+        return (turns - 1) * usual + (long) policy.clusterSoak() * SECONDS_A_MINUTE + longest;
+    }
+
+    /// By machine, its own window or else that of its ring.
+    private Map<String, MaintenanceWindow> windows(Policy policy, FleetRings rings) {
+        List<MaintenanceWindow> ofRings = policy.windowsOfRings();
+        Map<Window, MaintenanceWindow> resolved = new HashMap<>();
+        Map<String, MaintenanceWindow> windows = new HashMap<>();
+        for (int i = 0; i < machines.size(); i++) {
+            Window own = machines.get(i).window();
+            MaintenanceWindow window =
+                    own == null ? ofRings.get(rings.stated(i)) : resolved.computeIfAbsent(own, Window::resolve);
+            if (window != null) {
+                windows.put(machines.get(i).name(), window);
+            }
+        }
+        return windows;
     }
 
     private static boolean isOrdinaryServer(Machine machine) {
@@ -101,15 +163,10 @@ record GroupProposals(List<InventoryFile> files, List<Machine> machines, Machine
                 && !machine.facts().roles().contains(MachineRole.HYPER_V);
     }
 
-    private Set<String> testServers(Policy policy, Map<String, String> patchGroups) {
+    private Set<String> testServers(Policy policy, FleetRings rings, Map<String, String> patchGroups) {
         Map<String, Boolean> judged = new HashMap<>();
         Predicate<String> isTest = word -> judged.computeIfAbsent(word, PatchGroup::namesTests);
         Map<String, String> environments = labels(ColumnUse.ENVIRONMENT);
-        FleetRings rings = new FleetRings(
-                machines,
-                policy.with(PolicySetting.ORDER, List.of()),
-                FleetRings.DEFAULT_SEED,
-                machine -> RingUnit.Takes.UNKNOWN);
         Set<String> found = new HashSet<>();
         for (int i = 0; i < machines.size(); i++) {
             String name = machines.get(i).name();

@@ -10,7 +10,6 @@ import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
-import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
@@ -64,11 +63,9 @@ public final class Merge {
     private final Map<String, List<Telling>> tellings = new LinkedHashMap<>();
     private final List<String> asked;
     private final boolean strict;
+    private final OmittedFacts omitted;
     private final TableSelection selection;
     private final TableChoices tables;
-
-    /// Whether the reading lists the proposals that have no answer, which only the set-up and `apply` show.
-    private boolean proposes;
 
     /// @param unread every file that could not be read
     /// @param tables how the tables were read
@@ -79,11 +76,21 @@ public final class Merge {
         this.selection = options.selection();
         this.tables = tables;
         this.strict = options.strict();
+        this.omitted = options.omitted();
         this.conflicts = new Conflicts(asked);
         this.hearsay = new Hearsay(names, conflicts);
         unread.forEach(file -> inputs.add(file.why()));
         unread.forEach(unjudged::unread);
         unread.forEach(file -> conflicts.add(file.diagnostic()));
+    }
+
+    public List<ColumnQuestion> questions() {
+        return ColumnFindings.questions(files);
+    }
+
+    public Merge noting(Diagnostic diagnostic) {
+        conflicts.add(diagnostic);
+        return this;
     }
 
     public Evidence evidence() {
@@ -109,13 +116,12 @@ public final class Merge {
     public Fleet fleet(Function<String, Policy> live, boolean prunes) {
         boolean remembers =
                 !tables.equals(TableChoices.NONE) && !selection.given().contains(TableChoices.ONLY);
-        proposes = !selection.given().contains(TableChoices.ONLY);
         DeclaredPolicy stated = remembers ? statedPolicy().with(PolicySetting.TABLES, tables) : statedPolicy();
         return fleet(strict, stated, live.apply(name(files)), prunes);
     }
 
     private Fleet fleet(boolean nodesRequired, DeclaredPolicy stated, Policy live, boolean prunes) {
-        List<ColumnQuestion> questions = ColumnFindings.questions(files);
+        List<ColumnQuestion> questions = questions();
         for (InventoryFile file : files) {
             file.columns.joinClusters(file);
             file.columns.questions.forEach(
@@ -156,16 +162,11 @@ public final class Merge {
         GroupMerge groupMerge = new GroupMerge(lookup, conflicts);
         List<Cluster> clusters = clusterMerge.clusters(described, assumptions(), lookup, groupMerge, nodesRequired);
         files.forEach(file -> groupMerge.read(file, clusterMerge::cluster));
-        FailureGate gate = statedPolicy().failureGate();
         controllers.addDomains(described, groupMerge);
         // Tables alone do not show the groups that a live fleet has.
         boolean showsGroups = !selection.isOfLiveFleet() || files.stream().anyMatch(InventoryFile::isFleetFile);
-        controllers.group(
-                described,
-                groupMerge,
-                conflicts,
-                gate == null ? live.hasAutoGate() : gate.isAuto(),
-                selection.isOfSetup() && showsGroups);
+        controllers.group(described, groupMerge, conflicts, selection.isOfSetup() && showsGroups);
+
         groupMerge.requireLimits();
         groupMerge.decline(GroupAnswers.of(tables));
         List<MachineGroup> groups = groupMerge.toList();
@@ -189,13 +190,15 @@ public final class Merge {
         if (!domains.placements().isEmpty()) {
             policy = policy.with(PolicySetting.PLACEMENTS, domains.placements());
         }
-        GroupProposals candidates = new GroupProposals(files, described, lookup, GroupAnswers.of(tables));
+        GroupProposals candidates =
+                new GroupProposals(files, described, lookup, GroupAnswers.of(tables), assumptions());
+        boolean proposes = !selection.given().contains(TableChoices.ONLY);
         List<GroupProposal> proposals =
                 files.stream().anyMatch(file -> !file.isFleetFile()) && (proposes || candidates.mayAddGroups())
                         ? candidates.among(groups, policy.appliedTo(live, DeclaredPolicy.NONE), patchGroups)
                         : List.of();
         proposals.stream()
-                .filter(GroupProposal::wasAccepted)
+                .filter(GroupProposal::applies)
                 .map(GroupProposal::group)
                 .forEach(groupMerge::add);
         groups = groupMerge.toList();
@@ -349,7 +352,7 @@ public final class Merge {
     private List<Machine> describe(ClusterMerge clusterMerge, WindowMerge windows) {
         FactMerge factMerge = new FactMerge(
                 conflicts, hearsay, files.getFirst().catalogue(), selection.keeps(TableChoices.PLAIN_2022));
-        Defaults defaults = new Defaults(files, selection);
+        Defaults defaults = new Defaults(files, selection, omitted);
         List<Machine> result = new ArrayList<>(machines.size());
         List<String> productAssumed = new ArrayList<>();
         Map<String, Message> otherWindows = new LinkedHashMap<>();
@@ -382,7 +385,13 @@ public final class Merge {
             if (!asked.isEmpty() && asked.stream().anyMatch(one -> HostName.mayBeOne(one, name))) {
                 tellings.put(name, mentions.tellings(block.facts(), facts, described));
             }
-            provenance.addFacts(name, statements, block, facts, described, guessed);
+            provenance.addFacts(
+                    name,
+                    statements,
+                    block,
+                    facts,
+                    described,
+                    guessed || (described && !namesProduct(statements, block)));
             provenance.addResource(name, mentions);
 
             String cluster = clusterMerge.name(mentions.cluster(conflicts, clusterMerge::name));

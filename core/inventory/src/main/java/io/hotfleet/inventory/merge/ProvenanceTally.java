@@ -42,7 +42,8 @@ final class ProvenanceTally {
         if (!described && isKbAssumed(facts)) {
             withoutUpdates.add(machine);
         }
-        boolean omittedFactsPass = described || defaults.hotpatching() == HotpatchAnswer.YES;
+        boolean omittedFactsPass =
+                (described && defaults.passesOmitted()) || defaults.hotpatching() == HotpatchAnswer.YES;
         if (omittedFactsPass || productAssumed || isKbAssumed(facts)) {
             List<FactSheet> stated = omittedFactsPass
                     ? statements.stream().map(FactMerge.Statement::facts).toList()

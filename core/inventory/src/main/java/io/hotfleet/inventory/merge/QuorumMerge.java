@@ -30,6 +30,7 @@ final class QuorumMerge {
     /// @param storageSpacesDirect null if no file states it, like `dynamicQuorum`
     /// @param assumed whether only exports describe the cluster, and they lack `S2DEnabled` or `DynamicQuorum`
     /// @param witnessOnOwnNode whether an export places the witness inside the cluster
+    /// @param outsideHost the server of the share if that is not in the fleet
     record Settled(
             @Nullable String witness,
             List<String> hosts,
@@ -37,7 +38,8 @@ final class QuorumMerge {
             @Nullable Boolean storageSpacesDirect,
             @Nullable Boolean dynamicQuorum,
             boolean assumed,
-            boolean witnessOnOwnNode) {}
+            boolean witnessOnOwnNode,
+            @Nullable String outsideHost) {}
 
     private record Stated<T>(T value, InventoryFile file, int line) {
         boolean measured() {
@@ -125,6 +127,7 @@ final class QuorumMerge {
         }
         // One of two nodes takes the witness down with it: two of three votes, which dynamic quorum cannot absorb.
         boolean lostByRestart = onOwnNode && nodes.size() == 2;
+        boolean isOutside = !named.isEmpty() && !onOwnNode && hosts.isEmpty() && hostClusters.isEmpty();
         return new Settled(
                 onOwnNode ? NO_WITNESS : witness.map(Stated::value).orElse(null),
                 List.copyOf(hosts),
@@ -132,7 +135,8 @@ final class QuorumMerge {
                 pool.orElse(null),
                 lostByRestart ? Boolean.FALSE : dynamic.orElse(null),
                 (pool.isEmpty() || dynamic.isEmpty()) && records.stream().allMatch(Stated::measured),
-                onOwnNode);
+                onOwnNode,
+                isOutside ? named.getFirst().value() : null);
     }
 
     private void reportOwnNode(String cluster, List<String> nodes, Stated<String> host) {

@@ -13,12 +13,21 @@ import org.jspecify.annotations.NullMarked;
 /// @param explained the machines whose sources are recorded, and whose diagnostics are kept beyond the usual limit
 @NullMarked
 public record ReadOptions(
-        ImageList images, Catalogue catalogue, boolean strict, List<String> explained, TableSelection selection) {
+        ImageList images,
+        Catalogue catalogue,
+        boolean strict,
+        List<String> explained,
+        TableSelection selection,
+        OmittedFacts omitted) {
     public ReadOptions(ImageList images, Catalogue catalogue, boolean strict, List<String> explained) {
-        this(images, catalogue, strict, explained, TableSelection.none());
+        this(images, catalogue, strict, explained, TableSelection.none(), OmittedFacts.PASS_IN_FLEET_FILES);
     }
 
     public ReadOptions with(TableSelection other) {
-        return new ReadOptions(images, catalogue, strict, explained, other);
+        return new ReadOptions(images, catalogue, strict, explained, other, omitted);
+    }
+
+    public ReadOptions with(OmittedFacts other) {
+        return new ReadOptions(images, catalogue, strict, explained, selection, other);
     }
 }

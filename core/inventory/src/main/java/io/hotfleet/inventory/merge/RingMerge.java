@@ -63,7 +63,7 @@ record RingMerge(
             UnaryOperator<String> clusterName,
             Map<String, String> patchGroups) {
         boolean usesLiveRings = files.stream().noneMatch(InventoryFile::isFleetFile)
-                && !live.rings().equals(Policy.DEFAULT.rings())
+                && live.belongsToFleet()
                 && live.rings().stream().allMatch(ring -> ring.name() != null);
         List<Policy.Ring> rings = usesLiveRings ? live.rings() : Objects.requireNonNullElse(stated.rings(), List.of());
         List<String> names = rings.stream().map(Policy.Ring::name).toList();

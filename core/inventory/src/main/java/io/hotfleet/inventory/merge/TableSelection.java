@@ -70,7 +70,7 @@ public final class TableSelection {
     public TableSelection(List<String> choices, @Nullable DeclaredPolicy stated, Policy live) {
         this.given = choices.stream().map(TableAnswers::stored).toList();
         requireValid(given);
-        this.ofLiveFleet = !live.equals(Policy.DEFAULT);
+        this.ofLiveFleet = live.belongsToFleet();
         this.policy = stated == null ? live : stated.appliedTo(live, DeclaredPolicy.NONE);
         this.rings = policy.rings().stream()
                 .map(Policy.Ring::name)

@@ -22,6 +22,7 @@ import io.hotfleet.inventory.imported.ImportedFile;
 import io.hotfleet.inventory.merge.ColumnFindings;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.Merge;
+import io.hotfleet.inventory.merge.OmittedFacts;
 import io.hotfleet.inventory.merge.ReadOptions;
 import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.merge.Unread;
@@ -62,8 +63,9 @@ public final class FleetReader {
     /// The fleet, and the source of each fact of some machines.
     ///
     /// @param machines their names, with or without domain
-    public static Evidence evidence(List<Source> sources, boolean strict, VendorData vendor, List<String> machines) {
-        return merge(sources, new ReadOptions(vendor.images(), vendor.catalogue(), strict, machines))
+    public static Evidence evidence(
+            List<Source> sources, boolean strict, VendorData vendor, List<String> machines, OmittedFacts omitted) {
+        return merge(sources, new ReadOptions(vendor.images(), vendor.catalogue(), strict, machines).with(omitted))
                 .evidence();
     }
 
@@ -73,21 +75,35 @@ public final class FleetReader {
     /// @param live returns that fleet's policy, given the name in the files
     /// @param prunes whether the machines that the files omit leave the fleet
     public static Fleet forLiveFleet(
-            List<Source> sources, VendorData vendor, Function<String, Policy> live, boolean prunes) {
+            List<Source> sources,
+            VendorData vendor,
+            Function<String, Policy> live,
+            boolean prunes,
+            OmittedFacts omitted) {
         Map<String, Policy> known = new HashMap<>();
         Function<String, Policy> once = name -> known.computeIfAbsent(name, live);
-        return merge(sources, new ReadOptions(vendor.images(), vendor.catalogue(), true, List.of()), once)
-                .fleet(once, prunes);
+        return keepingApart(sources, strict(vendor).with(omitted), once).fleet(once, prunes);
     }
 
-    /// The same without pruning.
+    /// The same without pruning, for the set-up, which answers all questions itself.
+    public static Fleet withAllQuestions(List<Source> sources, VendorData vendor, Function<String, Policy> live) {
+        Map<String, Policy> known = new HashMap<>();
+        Function<String, Policy> once = name -> known.computeIfAbsent(name, live);
+        return merge(sources, strict(vendor), once).fleet(once, false);
+    }
+
+    private static ReadOptions strict(VendorData vendor) {
+        return new ReadOptions(vendor.images(), vendor.catalogue(), true, List.of());
+    }
+
+    /// For a simulated fleet, without pruning.
     public static Fleet forLiveFleet(List<Source> sources, VendorData vendor, Function<String, Policy> live) {
-        return forLiveFleet(sources, vendor, live, false);
+        return forLiveFleet(sources, vendor, live, false, OmittedFacts.PASS);
     }
 
     /// How [#forLiveFleet] would read the tables.
     public static TableSelection selection(List<Source> sources, VendorData vendor, Function<String, Policy> live) {
-        ReadOptions options = new ReadOptions(vendor.images(), vendor.catalogue(), true, List.of());
+        ReadOptions options = strict(vendor);
         return selection(
                 sources,
                 Source.shortlyNamed(sources).stream()
@@ -138,7 +154,23 @@ public final class FleetReader {
     }
 
     private static Merge merge(List<Source> sources, ReadOptions options) {
-        return merge(sources, options, name -> Policy.DEFAULT);
+        return keepingApart(sources, options, name -> Policy.DEFAULT);
+    }
+
+    /// Reads again with the proposed answer to each question that only keeps servers apart. One answer can settle or
+    /// raise other questions, so they are given one at a time.
+    private static Merge keepingApart(List<Source> sources, ReadOptions options, Function<String, Policy> live) {
+        Merge merge = merge(sources, options, live);
+        for (ColumnQuestion asked : merge.questions()) {
+            ColumnQuestion question = asked.forLiveFleet();
+            if (question.onlyKeepsApart() && !Source.choices(sources).containsAll(question.yes())) {
+                List<Source> answered = sources.stream()
+                        .map(source -> source.with(question.yes()))
+                        .toList();
+                return keepingApart(answered, options, live).noting(question.assumption());
+            }
+        }
+        return merge;
     }
 
     /// Each file is opened once. YAML files are read first, because a fleet file says how to read the others.

@@ -30,13 +30,16 @@ final class PolicyText {
         Map<String, Object> settings = new LinkedHashMap<>();
         for (PolicySetting<?> setting : PolicySetting.ALL) {
             Object value = setting.setIn(policy);
-            if (value == null || setting.scope() == PolicySetting.Scope.REST_ONLY) {
+            if (value == null
+                    || setting.scope() == PolicySetting.Scope.REST_ONLY
+                    || isUnstatedDefault(setting, value)) {
                 continue;
             }
             Object written =
                     switch (setting.type()) {
                         case SettingType.WindowsByRing onEachRing -> null;
                         case SettingType.Placements onEachServer -> null;
+                        case SettingType.Rings() when policy.hasDefaultRings() && !namesRings(policy) -> null;
                         case SettingType.Rings() ->
                             IntStream.range(0, policy.rings().size())
                                     .mapToObj(ring -> ring(policy, ring))
@@ -48,6 +51,17 @@ final class PolicyText {
         }
         sections.put("policy", settings);
         return sections;
+    }
+
+    /// These have a value even in a policy that omits them, so their default does not show that anybody has stated it.
+    private static boolean isUnstatedDefault(PolicySetting<?> setting, Object value) {
+        return (setting == PolicySetting.OUT_OF_BAND || setting == PolicySetting.IF_RESTART_NEEDED)
+                && value.equals(setting.fallback());
+    }
+
+    /// A file states these windows on its rings.
+    private static boolean namesRings(Policy policy) {
+        return !policy.allRingWindows().isEmpty() || !policy.allExtraWindows().isEmpty();
     }
 
     /// The schedule of hotpatches replaces `hotpatchWindow: keep`, unless its name reads like a choice.
@@ -65,7 +79,7 @@ final class PolicyText {
                 "share",
                 ring.sharePercent() == 0 ? null : percent(ring.sharePercent()),
                 "soak",
-                ring.soakMinutes() == 0 ? null : minutes(ring.soakMinutes()),
+                number != policy.lastPilotRing() && ring.soak() == 0 ? null : minutes(ring.soakMinutes()),
                 "perRole",
                 ring.perRole(),
                 "pilot",

@@ -9,6 +9,7 @@ import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.ControllerWords;
 import io.hotfleet.inventory.fact.PairSides;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-/// The distinct cells of one column, with the machines that have them. Each is judged once, however large the table is.
+
+/// The distinct cells of one column, with the machines that have them. Each is judged once, however large the table
+/// is.
 
 final class ColumnCells {
     /// Such as FR or TX, for a country or a state.
@@ -34,6 +37,9 @@ final class ColumnCells {
     private final boolean read;
     private final Map<String, Rows> cells = new LinkedHashMap<>();
     private final boolean keepsAll;
+    /// All machines by cell, where a question may have to hold them. Those of further cells are under the empty text.
+    private final Map<String, List<String>> allByCell = new HashMap<>();
+
     private int counted;
     private int empty;
     private int allRows;
@@ -84,6 +90,20 @@ final class ColumnCells {
             rows.machines.add(machine);
         }
         rows.slots.add(slot);
+    }
+
+    /// Remembers the row for [#allByCell].
+    void remember(Cells.Line line, String machine) {
+        String cell = line.cell(index);
+        if (!cell.isEmpty() && !MachineRows.isDash(cell)) {
+            allByCell
+                    .computeIfAbsent(cells.containsKey(cell) ? cell : "", absent -> new ArrayList<>())
+                    .add(machine);
+        }
+    }
+
+    Map<String, List<String>> allByCell() {
+        return allByCell;
     }
 
     int index() {

@@ -137,6 +137,9 @@ final class ColumnReview {
                 slots.computeIfAbsent(Arrays.asList(group, window), unused -> new GroupWindow(group, window));
         for (ColumnCells column : columns) {
             column.add(line, machine, slot);
+            if (inventory.selection().isOfLiveFleet()) {
+                column.remember(line, machine);
+            }
         }
         services.row(machine, line);
         for (PlacementColumn placement : placements) {
@@ -160,6 +163,7 @@ final class ColumnReview {
     /// Follows the answers, and asks the remaining questions.
     void finish() {
         omissions.finish();
+        columns.forEach(column -> inventory.columns().rows(column.heading(), column.allByCell()));
         read.addAll(omissions.usedColumns());
         for (PlacementColumn placement : placements) {
             if (placement.isRead(this::knownHosts)) {
@@ -380,7 +384,7 @@ final class ColumnReview {
         }
         unasked(open).stream()
                 .filter(column -> !hasLabels(column)
-                        && choices.description(column.heading()).isEmpty())
+                        && choices.descriptionOrOwnName(column.heading()).isEmpty())
                 .flatMap(column -> GuestClusters.aboutUnknown(column).stream())
                 .findFirst()
                 .ifPresent(inventory::ask);

@@ -138,12 +138,12 @@ class MisleadingTablesTest {
         "HA group, sql, ignore=HA group, false",
         "HA group, sql, cluster=, false"
     })
-    void unreadColumnOfClustersIsAQuestion(String heading, String value, String choice, boolean warns) {
+    void unreadColumnOfClustersKeepsItsServersApart(String heading, String value, String choice, boolean warns) {
         String table = "Name,OS,%s\na1,WS2025,%2$s\na2,WS2025,%2$s\nb1,WS2025,\n".formatted(heading, value);
 
         assertThat(read("t.csv", table, Stream.ofNullable(choice).toArray(String[]::new))
                         .diagnostics())
-                .filteredOn(warning -> warning.code() == DiagnosticCode.COLUMN_QUESTION)
+                .filteredOn(warning -> warning.code() == DiagnosticCode.COLUMN_KEEPS_APART)
                 .allMatch(warning -> warning.text().contains("(a1 + a2)"))
                 .hasSize(warns ? 1 : 0);
     }

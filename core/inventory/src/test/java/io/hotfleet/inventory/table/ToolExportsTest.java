@@ -47,7 +47,7 @@ class ToolExportsTest {
                         .toList();
         Fleet answered = FleetReader.read(List.of(export.with(proposed)));
 
-        assertThat(proposed).containsExactly("leaveOut=cell=Lifecycle: Retired", "partnerNotes=Annotation");
+        assertThat(proposed).containsExactly("leaveOut=cell=Lifecycle: Retired");
         assertThat(lines(answered)).containsExactly("a1", "a2");
         assertThat(answered.related()).containsExactlyInAnyOrder("a1", "a2");
     }

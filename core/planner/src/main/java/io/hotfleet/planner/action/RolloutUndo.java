@@ -1,6 +1,5 @@
 package io.hotfleet.planner.action;
 
-import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.HoldText;
@@ -59,9 +58,8 @@ public record RolloutUndo(LiveContext in) {
     /// Applies `policy.onFailure`; empty unless it starts an undo. A rollout that had finished is never undone by the
     /// policy, because one late machine must not restart a fleet that runs well with the update.
     public Optional<Rollout> byPolicy(UnitReader reader, Rollout rollout, RolloutCount count) {
-        if (in.policy().onFailure() != Policy.OnFailure.UNDO
-                || in.policy().failureGate() == null
-                || rollout.hasFinishedBefore()) {
+        if (in.policy().onFailure() != Policy.OnFailure.UNDO || rollout.hasFinishedBefore()) {
+
             return Optional.empty();
         }
         return rollout.hotpatch(in.plan()).flatMap(kb -> count.progress().rings().stream()
@@ -76,37 +74,48 @@ public record RolloutUndo(LiveContext in) {
     private Optional<Message> grounds(
             UnitReader reader, Rollout rollout, RolloutCount count, RolloutProgress.Ring ring, String kb) {
         HarmLimits limits = new HarmLimits(in.policy(), rollout, in.minute());
-        FailureGate gate = in.policy().failureGate();
         if (limits.effect(ring) != HarmLimits.Effect.STOP) {
             return Optional.empty();
         }
-        int strong = 0;
-        int weak = 0;
-        int affected = 0;
-        for (UnitProgress unit : reader.progress(
-                count.units(tally -> (gate.isAuto() || tally.ring() == ring.ring()) && tally.unhealthy() > 0),
-                rollout)) {
-            for (Member member : unit.members()) {
-
-                List<Evidence> against = unit.ownEvidence(member).stream()
-                        .filter(evidence ->
-                                !evidence.accepted() && evidence.kb().equals(kb))
-                        .toList();
-                if (against.stream().anyMatch(Evidence::justifiesUndo)) {
-                    strong++;
-                } else if (!against.isEmpty()) {
-                    weak++;
-                }
-                affected += unit.isAffectedByItsUpdate(member) ? 1 : 0;
-            }
+        boolean justified = Harmed.among(reader.progress(count.units(tally -> tally.unhealthy() > 0), rollout), kb)
+                        .strong()
+                > 1;
+        if (!justified && limits.byLimit(ring) == HarmLimits.Effect.STOP && !limits.isLast(ring)) {
+            Harmed inRing = Harmed.among(
+                    reader.progress(
+                            count.units(tally -> tally.ring() == ring.ring() && tally.unhealthy() > 0), rollout),
+                    kb);
+            boolean soaked = rollout.rings().fullSoakEnds(in.policy()) <= in.minute();
+            justified = (inRing.strong() > 0 || (inRing.weak() > 0 && soaked))
+                    && inRing.affected()
+                            > in.policy().failureLimit().orElseThrow().bears(ring.machines());
         }
-        boolean soaked = rollout.rings().fullSoakEnds(in.policy()) <= in.minute();
-        boolean justified = gate.isAuto()
-                ? strong > 1
-                : limits.isLast(ring)
-                        ? HarmLimits.reachesThreshold(strong, ring)
-                        : (strong > 0 || (weak > 0 && soaked)) && affected > gate.bears(ring.machines());
         return justified ? Optional.of(count.harm(reader, rollout, ring)) : Optional.empty();
+    }
+
+    /// How many machines have strong or only weak evidence against one update, and how many their own update affects.
+    private record Harmed(int strong, int weak, int affected) {
+
+        static Harmed among(List<UnitProgress> units, String kb) {
+            int strong = 0;
+            int weak = 0;
+            int affected = 0;
+            for (UnitProgress unit : units) {
+                for (Member member : unit.members()) {
+                    List<Evidence> against = unit.ownEvidence(member).stream()
+                            .filter(evidence ->
+                                    !evidence.accepted() && evidence.kb().equals(kb))
+                            .toList();
+                    if (against.stream().anyMatch(Evidence::justifiesUndo)) {
+                        strong++;
+                    } else if (!against.isEmpty()) {
+                        weak++;
+                    }
+                    affected += unit.isAffectedByItsUpdate(member) ? 1 : 0;
+                }
+            }
+            return new Harmed(strong, weak, affected);
+        }
     }
 
     /// Names the later updates that contain the undone one, because the machines that have them remove nothing.

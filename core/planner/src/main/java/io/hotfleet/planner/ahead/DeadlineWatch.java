@@ -13,7 +13,6 @@ import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.Deadlines;
 import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.fleet.LateMachines.LateCause;
-import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
@@ -234,7 +233,7 @@ public final class DeadlineWatch implements VirtualTime.Observer {
     private Optional<Delay> delayOfOther(Member member, Obligation obligation, Leftovers leftovers) {
         Node node = fleet.node(member.number());
         String kb = Objects.requireNonNull(obligation.kb());
-        boolean withRestart = start.policy().otherUpdates() == Policy.OtherUpdates.WITH_RESTART;
+        boolean withRestart = start.policy().addsOtherUpdatesToRestarts();
         Optional<OtherLedger.Entry> offered = Optional.ofNullable(
                         node.marks().others().get(kb))
                 .or(() -> node.marks().others().missing().stream()

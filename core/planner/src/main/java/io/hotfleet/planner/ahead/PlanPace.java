@@ -170,7 +170,7 @@ final class PlanPace {
             return PaceText.PACE_FREEZE.of(days, freeze.get().freeze().name());
         }
         int before = gap.before() == null ? unit.ring() : ring(gap.before());
-        if (before < unit.ring() && 2L * in.policy().rings().get(before).soakMinutes() >= gap.minutes()) {
+        if (before < unit.ring() && 2L * in.policy().rings().get(before).soak() >= gap.minutes()) {
             return PaceText.PACE_SOAK.of(days, in.policy().ringName(before));
         }
         List<String> names = timed.stream()

@@ -79,7 +79,7 @@ final class PlanWarnings {
         overtaken(installations, found);
         List<Entry> timed =
                 installations.stream().filter(entry -> entry.start() != null).toList();
-        new LateRingAdvice(in).of(timed).ifPresent(found::add);
+        found.addAll(new SoakWarnings(in).of(timed));
         splitClusters(timed, found);
         groupsAtOnce(timed, found);
         installations.stream()

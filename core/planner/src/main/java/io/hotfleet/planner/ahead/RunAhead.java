@@ -49,6 +49,7 @@ public final class RunAhead {
     private final PlannedWork agents;
     private final SimulatedSite site;
     private final ComingOffers others;
+    private final ComingSearches searches;
     private final Map<Integer, String> installed = new HashMap<>();
     private boolean hasQuietMinutes;
 
@@ -62,6 +63,7 @@ public final class RunAhead {
                 .restraints(start.topology().units().map(Unit::number).toList())
                 .get();
         this.others = new ComingOffers(fleet);
+        this.searches = new ComingSearches(fleet);
         this.agents = new PlannedWork(time);
         WorkDurations usual =
                 new WorkDurations(start.plan().definition().assumptions(), OptionalLong.empty(), restartingSoftly);
@@ -123,6 +125,7 @@ public final class RunAhead {
                         monthAt(start.minute()));
         List<Diagnostic> diagnostics = new PlanWarnings(end, installed).of(entries);
         diagnostics.addAll(0, deadlines.warnings());
+        searches.warning(entries).ifPresent(diagnostics::add);
         for (String product : notImported(start).reversed()) {
             diagnostics.addFirst(Diagnostic.of(DiagnosticCode.LATEST_UPDATE_NOT_IMPORTED, product)
                     .about(start.topology()
@@ -204,7 +207,7 @@ public final class RunAhead {
                                         PolicySetting.OTHER_UPDATES,
                                         start.policy().installsOtherUpdates()
                                                 ? start.policy().otherUpdates()
-                                                : null)),
+                                                : Policy.OtherUpdates.REPORT)),
                 forecast ? plan.published().overlaid(expected(last)) : plan.published());
         others.expect(last);
         if (!others.minutes().isEmpty()) {
@@ -236,7 +239,8 @@ public final class RunAhead {
 
     /// Returns the minute before which everything is decided.
     private long run(long horizon, BooleanSupplier outOfTime, DeadlineWatch deadlines) {
-        if (hasQuietMinutes) {
+        boolean hasSearches = searches.schedule(time);
+        if (hasQuietMinutes && !hasSearches) {
             time.shortenQuietMinutes(unused -> {});
         }
         others.minutes().forEach(minute -> time.changeAt(minute, () -> others.publish(minute)));

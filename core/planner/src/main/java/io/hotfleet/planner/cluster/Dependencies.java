@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class Dependencies {
     private final Map<Integer, Integer> hostOfCluster;
     private final Map<Integer, List<Integer>> clustersOfHost;
     private final Map<Integer, Integer> serverOfCluster;
+    private final Set<Integer> unknownWitnesses;
     private final List<Group> groups;
     private final ServiceMap serviceMap;
     private final HostedMachines hosts;
@@ -115,6 +117,7 @@ public final class Dependencies {
         hostOfCluster = built.hostOfCluster;
         clustersOfHost = built.clustersOfHost;
         serverOfCluster = built.serverOfCluster;
+        unknownWitnesses = Set.copyOf(built.unknownWitnesses);
         groups = List.copyOf(built.groups);
     }
 
@@ -296,6 +299,11 @@ public final class Dependencies {
         return hostOfCluster.getOrDefault(cluster, 0);
     }
 
+    /// The units of the clusters whose witness may be on any machine.
+    public Set<Integer> unknownWitnesses() {
+        return unknownWitnesses;
+    }
+
     /// The unit number of the other cluster that serves this cluster's witness; empty if none does. Only figures follow
     /// from this, because a group keeps the restarts of both clusters apart.
     public Optional<Integer> witnessCluster(int cluster) {
@@ -319,6 +327,7 @@ public final class Dependencies {
         private final Map<Integer, Integer> hostOfCluster = new HashMap<>();
         private final Map<Integer, List<Integer>> clustersOfHost = new HashMap<>();
         private final Map<Integer, Integer> serverOfCluster = new HashMap<>();
+        private final Set<Integer> unknownWitnesses = new HashSet<>();
         private final List<Group> groups = new ArrayList<>();
         private final List<HostedMachines.Order> orders = new ArrayList<>();
         private ControllerDomains controllerDomains = ControllerDomains.NONE;
@@ -337,6 +346,10 @@ public final class Dependencies {
                         .computeIfAbsent(host.machine(), unused -> new ArrayList<>())
                         .add(unit);
             }
+        }
+
+        public void unknownWitness(int cluster) {
+            unknownWitnesses.add(cluster);
         }
 
         public void witnessCluster(int cluster, int server) {

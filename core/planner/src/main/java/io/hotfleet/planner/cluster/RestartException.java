@@ -33,8 +33,9 @@ public enum RestartException {
     /// was never seen, is reported as stopped or has been down for a day is ignored while a third one of its
     /// domain is up.
     FORGOTTEN_CONTROLLER,
-    /// Without the automatic gate, a controller waits only for one that is away with its host.
-    CONTROLLERS_WITHOUT_GATE,
+    /// A controller that its role does not link to another one, because groups cover both, waits only while that is
+    /// away with its host.
+    CONTROLLER_ON_ANOTHER_HOST,
     /// A member of a group with limits that is unavailable itself only takes turns, because its restart may be its
     /// cure.
     ALREADY_UNAVAILABLE,
@@ -111,7 +112,7 @@ public enum RestartException {
                 isController(relation) && (absence == Absence.OUTSIDE_CLUSTER || countsAsDown(absence, known));
             case FORGOTTEN_CONTROLLER ->
                 relation == Relation.CONTROLLER && isForgotten(absence, known) && known.anotherControllerIsUp();
-            case CONTROLLERS_WITHOUT_GATE -> relation == Relation.CONTROLLER_BESIDE_HOSTS && !isWithHost;
+            case CONTROLLER_ON_ANOTHER_HOST -> relation == Relation.CONTROLLER_BESIDE_HOSTS && !isWithHost;
             case ALREADY_UNAVAILABLE ->
                 relation == Relation.LIMITED_GROUP && !mayBeRestarting(absence) && known.isUnavailable();
             case UNSEEN_IN_PROPOSED_GROUP -> absence.urgency() == Absence.Urgency.UNKNOWN && known.isGroupProposed();

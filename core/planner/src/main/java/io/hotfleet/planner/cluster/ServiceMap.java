@@ -153,6 +153,28 @@ public final class ServiceMap {
         return loss;
     }
 
+    /// A cluster that survives the machine's restart only if its witness stays up.
+    ///
+    /// @param clusters the units of those to consider
+    public Optional<Service> needingWitness(int machine, Set<Integer> clusters) {
+        Loss alone = lossOf(Set.of(machine), Set.of());
+        for (Service service : affectedBy(alone)) {
+            Service.Votes votes = service.votes();
+            if (votes == null) {
+                continue;
+            }
+            boolean isAtStake =
+                    clusters.contains(votes.cluster()) && !alone.services().contains(service);
+            if (isAtStake
+                    && lossOf(Set.of(machine), Set.of(), Set.of(votes.cluster()))
+                            .services()
+                            .contains(service)) {
+                return Optional.of(service);
+            }
+        }
+        return Optional.empty();
+    }
+
     private Set<Service> affectedBy(Loss loss) {
         Set<Service> affected = new LinkedHashSet<>();
         loss.machines().forEach(machine -> affected.addAll(servicesOf(machine)));

@@ -10,32 +10,26 @@ import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer.Dated;
 import io.hotfleet.planner.restart.RestartRules;
-import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.selection.CumulativeChoice;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Under the automatic gate, one machine of a service gets a Windows update first, and the others wait until it has had
-/// it for `clusterSoak`. The host of a cluster's witness counts as one of them, and the hosts of a service's members
-/// soak among themselves. Claimed nodes wait for each other, as declared ones do. The updates of one day count as one,
-/// whatever their products.
+/// One machine of a service gets a Windows update first, and the others wait until it has had it for `clusterSoak`. The
+/// host of a cluster's witness counts as one of them, and the hosts of a service's members soak among themselves.
+/// Claimed nodes wait for each other, as declared ones do. The updates of one day count as one, whatever their
+/// products.
 ///
-/// @param expedite null unless the update's rollout is expedited
+/// @param minutes the length of the soak
 @NullMarked
-record GroupSoak(
-        FleetPlan plan,
-        RestartRules rules,
-        Dated wanted,
-        @Nullable Expedite expedite) {
+record GroupSoak(FleetPlan plan, RestartRules rules, Dated wanted, int minutes) {
 
     /// The first minute in which the machine may get the update. While the first one is still installing, this is an
     /// estimate, and its report has the group decided again.
     long end(Member member, long minute) {
-        if (!rules.related().concerns(member.number())
-                || !rules.fleet().policy().hasAutoGate()
-                || minutes() == 0) {
+        if (!rules.related().concerns(member.number()) || minutes == 0) {
+
             return 0;
         }
         Dependencies dependencies = rules.related().dependencies();
@@ -67,7 +61,7 @@ record GroupSoak(
         boolean isClusterAlone =
                 service.votes() != null && service.votes().witnessHosts().isEmpty();
         if (service.isLimited() && isFirstAtWork(service, member, minute)) {
-            return minute + minutes();
+            return minute + minutes;
         }
         return isClusterAlone ? 0 : afterFirst(service.participants(), member, minute);
     }
@@ -115,7 +109,7 @@ record GroupSoak(
                 installing = Math.max(installing, installingUntil(unit, peer, minute));
             }
         }
-        return first == Minutes.NEVER ? installing : first + minutes();
+        return first == Minutes.NEVER ? installing : first + minutes;
     }
 
     /// 0 if it is not installing the update. An overdue command delays nobody, unless its agent is at work with a slot.
@@ -133,11 +127,7 @@ record GroupSoak(
                         .allMatch(HostedMachines.Carried::declared)
                 && unit.node(peer.number()).online()
                 && rules.restraints().slot(unit.unit()).isPresent();
-        return isAtWork && expected <= minute ? minute + minutes() : expected;
-    }
-
-    private long minutes() {
-        return Expedite.shortened(rules.fleet().policy().clusterSoakMinutes(), expedite);
+        return isAtWork && expected <= minute ? minute + minutes : expected;
     }
 
     private boolean contains(Member peer, @Nullable String kb) {

@@ -51,7 +51,6 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
         int skippedFrom = marks.indexOf(
                 Mark.Ruling.SKIPPED,
                 plan.offerOfRollout(rollout.id()).map(Offer::skippedAs).orElse(rollout.id()));
-        boolean auto = plan.definition().policy().hasAutoGate();
         List<Evidence> found = new ArrayList<>();
         for (int i = 0; i < marks.entries().size(); i++) {
             if (!(marks.entries().get(i) instanceof Mark.Event mark)) {
@@ -76,14 +75,12 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                 case STOP_ERROR, POWER_LOSS, UNEXPLAINED_RESTART -> {
                     if (kb != null && isWatched(mark, rollout, ring)) {
                         boolean strong = (mark.kind() == Mark.Kind.STOP_ERROR
-                                        || (auto
-                                                && isRepeated(
-                                                        marks,
-                                                        kb,
-                                                        i < skippedFrom
-                                                                ? skippedFrom
-                                                                : marks.entries()
-                                                                        .size())))
+                                        || isRepeated(
+                                                marks,
+                                                kb,
+                                                i < skippedFrom
+                                                        ? skippedFrom
+                                                        : marks.entries().size()))
                                 && belongs(kb, mark.soon(), rollout);
                         found.add(new Evidence(
                                 strong ? Evidence.Weight.STOP_ERROR : Evidence.Weight.WEAK,
@@ -137,7 +134,7 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                                     || mark.kind() == Mark.Kind.SILENT
                                     || marks.has(Mark.Kind.ABANDONED, installing))) {
                         found.add(new Evidence(
-                                auto && overdue ? Evidence.Weight.STOP_ERROR : Evidence.Weight.WEAK,
+                                overdue ? Evidence.Weight.STOP_ERROR : Evidence.Weight.WEAK,
                                 installing,
                                 installing.equals(UNNAMED_UPDATES)
                                         ? RolloutReason.NOT_BACK_FROM_UPDATES.of()
@@ -147,7 +144,7 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                                 mark));
                     } else if (kb != null
                             && !mayBeDown(unit, member)
-                            && !(auto && followsTest(mark, marks, ring))
+                            && !followsTest(mark, marks, ring)
                             && (mark.soon() || rollout.ended() == Minutes.NEVER)
                             && isWatched(mark, rollout, ring)) {
                         found.add(new Evidence(
@@ -176,7 +173,7 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
         Policy policy = plan.definition().policy();
         return policy.isTestRing(ring)
                 && mark.at()
-                        >= marks.changedAt(mark.kb()) + policy.rings().get(ring).soakMinutes();
+                        >= marks.changedAt(mark.kb()) + policy.rings().get(ring).soak();
     }
 
     /// Why harm keeps an update from a machine; null if it does not.

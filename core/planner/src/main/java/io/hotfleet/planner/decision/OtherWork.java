@@ -52,17 +52,24 @@ final class OtherWork {
     }
 
     /// The restart waits while a first machine is trying one of the updates. Any longer wait would delay the Windows
-    /// update, so then it goes ahead without.
+    /// update, so then it goes ahead without. Under the default policy, it does not wait if that would cost the
+    /// month.
     Work addedTo(Work restart, UnitSnapshot unit, long minute) {
         Member member = restart.member();
         Node node = unit.node(member.number());
+        if (!others.gates().hasRoomForOthers(unit.unit().number(), minute)) {
+            return restart;
+        }
         List<Entry> admitted = new ArrayList<>();
         for (Entry update : others.wanted(node, member)) {
             if (update.isGivenUp()) {
                 continue;
             }
             OtherGate.Closed closed = check(unit, member, update, true, minute);
-            if (closed == null) {
+            boolean isTrialTooLate = closed != null
+                    && closed.until() < Minutes.NEVER
+                    && !others.gates().canAwaitOthers(unit.unit().number(), minute, closed.until());
+            if (closed == null || isTrialTooLate) {
                 admitted.add(update);
             } else if (closed.until() < Minutes.NEVER && !restart.isRequested(node, minute)) {
                 return restart.with(List.of(), closed.obstacle());

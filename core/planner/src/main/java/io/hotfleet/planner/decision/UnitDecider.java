@@ -149,9 +149,12 @@ public final class UnitDecider {
     /// the unit's decision.
     public long nextChange(UnitSnapshot unit, long minute) {
         long next = timing.nextChange(unit, minute);
-        if (unit.hasRequests() && rules.soaked(unit) > minute) {
+        if (unit.hasRequests() && unit.unit().cluster()) {
             // Expedited work can pass the soak and then wait for its turn, which hides the wait of the requested work.
-            next = Math.min(next, rules.soaked(unit));
+            for (boolean restart : new boolean[] {true, false}) {
+                long soaked = unit.state().restedFrom() + timing.clusterSoak(unit.unit(), restart, minute);
+                next = soaked > minute ? Math.min(next, soaked) : next;
+            }
         }
         for (int i = 0; i < unit.nodes().size(); i++) {
             next = Math.min(

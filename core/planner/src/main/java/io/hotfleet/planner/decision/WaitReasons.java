@@ -13,6 +13,7 @@ import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.restart.HostRules;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.unit.SelectedUpdate;
+import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.unit.Work;
 import io.hotfleet.planner.wait.Decision.Wait;
@@ -100,9 +101,10 @@ public record WaitReasons(UnitDecider decider) {
     }
 
     /// Why another installer must not yet give a machine of a group the update; empty if it may.
-    public Optional<Obstacle> groupSoak(Member member, SelectedUpdate update, long minute) {
+    public Optional<Obstacle> groupSoak(Unit unit, Member member, SelectedUpdate update, long minute) {
         Expedite expedite = decider.selector.ringGate().expedite(update.offer().rollout(), member.number());
-        long end = new GroupSoak(decider.selector.plan(), decider.rules, update.row(), expedite).end(member, minute);
+        int soak = Expedite.shortened(decider.timing.clusterSoak(unit, true, minute), expedite);
+        long end = new GroupSoak(decider.selector.plan(), decider.rules, update.row(), soak).end(member, minute);
         return end > minute
                 ? because(WaitCode.CLUSTER_SOAK, WaitText.CLUSTER_SOAK_UNTIL.of(member.name(), Minutes.instant(end)))
                 : Optional.empty();
@@ -122,7 +124,7 @@ public record WaitReasons(UnitDecider decider) {
                 && first.code() == WaitCode.CLUSTER_SOAK) {
             soaked = Math.max(soaked, first.until());
         }
-        if (decider.rules.fleet().policy().clusterSoakMinutes() > 0 && soaked > minute) {
+        if (decider.rules.fleet().policy().clusterSoak() > 0 && soaked > minute) {
             return because(
                     WaitCode.CLUSTER_SOAK,
                     WaitText.CLUSTER_SOAK_UNTIL.of(unit.unit().name(), Minutes.instant(soaked)));

@@ -1,5 +1,7 @@
 package io.hotfleet.planner.decision;
 
+import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.planner.machine.Command.Action;
 import io.hotfleet.planner.machine.ComponentPatches;
@@ -76,6 +78,14 @@ final class WorkSelector {
 
     @Nullable
     Obstacle harm(UnitSnapshot unit, Member member, SelectedUpdate update, long minute) {
+        Optional<ColumnQuestion> question =
+                TableFindings.of(plan.definition().policy().tables()).questionHolding(member.name());
+        if (question.isPresent()) {
+            return new Obstacle(
+                    WaitCode.QUESTION_OPEN,
+                    WaitText.QUESTION_IS_OPEN.of(
+                            member.name(), question.get().headings().getFirst()));
+        }
         Obstacle harm = health.obstacle(unit, member, update, rules.related());
         harm = harm == null ? uncleared(unit, member, update, minute) : harm;
         return harm == null ? order.obstacle(unit, member, update, minute) : harm;
@@ -92,11 +102,13 @@ final class WorkSelector {
         }
         Offer.Dated has = plan.row(member.product(), node.kb());
         int ring = unit.unit().ring();
-        boolean requested =
+        boolean skipsPilots =
                 node.marks().isRequested(new RequestStep(Action.INSTALL, update.kb(), update.restart()), minute)
-                        || gates.releases(update.offer().rollout(), member.number());
-        Obstacle obstacle = clearance.obstacle(ring, member, update.kb(), has == null ? 0 : has.appears(), requested);
-        if (obstacle != null || requested) {
+                        || gates.releases(update.offer().rollout(), member.number())
+                        || gates.leavesPilots(
+                                gates.part(update.offer(), update.kb()), member, update.kb(), update.restart(), minute);
+        Obstacle obstacle = clearance.obstacle(ring, member, update.kb(), has == null ? 0 : has.appears(), skipsPilots);
+        if (obstacle != null || skipsPilots) {
             return obstacle;
         }
         Obstacle untried = clearance.untriedRole(ring, member);

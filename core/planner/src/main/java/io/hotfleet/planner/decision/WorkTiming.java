@@ -4,7 +4,6 @@ import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.message.WaitText;
-import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Command.Action;
 import io.hotfleet.planner.machine.Mark;
@@ -232,14 +231,22 @@ final class WorkTiming {
 
     /// The minute in which the soak before the work ends.
     long soaked(UnitSnapshot unit, Work work, long minute) {
+        if (!unit.unit().cluster() && !rules.related().concerns(work.member().number())) {
+            return 0;
+        }
         Expedite expedite = work.isForOthers() ? others.expedite(unit, work.member()) : exemptions.expedite(work);
-        long own = rules.soaked(unit, expedite);
+        int soak = Expedite.shortened(clusterSoak(unit.unit(), work.restart(), minute), expedite);
+        long own = unit.unit().cluster() ? unit.state().restedFrom() + soak : 0;
         return work.selected() == null
                 ? own
                 : Math.max(
                         own,
-                        new GroupSoak(selector.plan(), rules, work.selected().row(), expedite)
-                                .end(work.member(), minute));
+                        new GroupSoak(selector.plan(), rules, work.selected().row(), soak).end(work.member(), minute));
+    }
+
+    /// In minutes, before any expedite.
+    int clusterSoak(Unit unit, boolean restart, long minute) {
+        return selector.ringGate().clusterSoak(rules.fleet().policy(), unit.number(), restart, minute);
     }
 
     /// Null if the work fits into a whole window, or needs none.
@@ -283,7 +290,7 @@ final class WorkTiming {
 
     /// When an update for one of the unit's products next appears, or opens for its ring; or NEVER.
     long nextOffer(Unit unit, long minute) {
-        long next = Minutes.NEVER;
+        long next = selector.ringGate().nextImpatience(unit, minute);
         String previous = null;
         for (int i = 0; i < unit.members().size(); i++) {
             if (!unit.members().get(i).product().equals(previous)) {

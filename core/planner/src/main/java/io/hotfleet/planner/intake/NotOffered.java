@@ -2,6 +2,8 @@ package io.hotfleet.planner.intake;
 
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.OfferAge;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.planner.machine.ComponentPatches;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
@@ -11,6 +13,7 @@ import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.selection.SourceEvidence;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -43,6 +46,12 @@ public final class NotOffered {
         Marks marks = before.without(Mark.Kind.UNKNOWN_OFFER)
                 .without(Mark.Kind.SUPERSEDED, report.kb())
                 .without(Mark.Kind.SUCCESSOR, report.kb());
+        boolean isOfThisMonth = !wanted.release()
+                .month()
+                .isBefore(PatchTuesday.nextMonth(Minutes.instant(report.at())).minusMonths(1));
+        if (isOfThisMonth && !offered(report).isEmpty()) {
+            marks = SourceEvidence.noted(marks, offered(report), report.at(), plan, product, /* isInDoubt= */ true);
+        }
         for (String kb : offered(report)) {
             Offer.Dated row = plan.row(product, kb);
             if (row != null && supersedes(row, wanted)) {

@@ -81,6 +81,10 @@ public sealed interface Mark
         /// The update source offers a [#SUCCESSOR] in place of the update.
         SUPERSEDED(MarkEnd.NEXT_UPDATE, MarkEnd.OFFER),
         SUCCESSOR(MarkEnd.NEXT_UPDATE),
+        /// The update source offers this hotpatch, while it is unknown whether the machine is eligible.
+        HOTPATCH_OFFERED(MarkEnd.NEXT_UPDATE),
+        /// The update source offers this cumulative update, but not the hotpatch of its month.
+        ONLY_CUMULATIVE_OFFERED(MarkEnd.NEXT_UPDATE),
         /// The update source offers a KB that the catalogue lacked.
         UNKNOWN_OFFER(MarkEnd.NEXT_UPDATE),
         /// An operator has given up on an installation from which the machine has not come back.

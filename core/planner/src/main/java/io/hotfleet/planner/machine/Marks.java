@@ -435,7 +435,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return switch (mark) {
             case Event event ->
                 switch (event.kind()) {
-                    case UNKNOWN_OFFER -> Importance.INFORMATION;
+                    case UNKNOWN_OFFER, HOTPATCH_OFFERED, ONLY_CUMULATIVE_OFFERED -> Importance.INFORMATION;
                     case STOP_ERROR,
                             POWER_LOSS,
                             UNEXPLAINED_RESTART,

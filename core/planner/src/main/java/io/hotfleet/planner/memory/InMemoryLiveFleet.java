@@ -15,6 +15,7 @@ import io.hotfleet.planner.action.OtherOffers;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.action.Wakeups;
+import io.hotfleet.planner.action.WindowsOffers;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.entitlement.Entitlements;
@@ -236,6 +237,11 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     /// See [OtherOffers#record].
     public boolean offer(int machine, List<OtherOffer> offers) {
         return new OtherOffers(context()).record(machine, offers);
+    }
+
+    /// See [WindowsOffers#record].
+    public void search(Member member, List<String> offered) {
+        new WindowsOffers(context()).record(member, offered);
     }
 
     /// Has the machine restart once for its fixes.

@@ -193,6 +193,13 @@ final class MemoryLiveness implements Liveness {
     }
 
     @Override
+    public boolean hasReports() {
+        return registry.topology()
+                .machines()
+                .anyMatch(member -> units.node(member.number()).seq() > 0);
+    }
+
+    @Override
     public Map<Integer, Long> lastSeen(List<Integer> machines) {
         Map<Integer, Long> found = new HashMap<>();
         for (int machine : machines) {

@@ -29,6 +29,9 @@ public record FleetDefinition(
         Pace clock,
         Integer heartbeatSeconds,
         Integer rebootTimeoutSeconds) {
+    /// Of a real fleet that states none.
+    public static final int HEARTBEAT_SECONDS = 300;
+
     /// @param at what the clock shows when the fleet is made; null for the wall clock's time
     /// @param factor fleet seconds that pass in a real one; null for 1
     /// @param practice whether a simulated clock skips nothing while any rollout awaits a decision
@@ -55,8 +58,36 @@ public record FleetDefinition(
     }
 
     public FleetDefinition with(Policy now, Assumptions assumptions) {
-        return new FleetDefinition(
+        FleetDefinition changed = new FleetDefinition(
                 strategy, from, to, seed, now, assumptions, releases, clock, heartbeatSeconds, rebootTimeoutSeconds);
+        return policy.installer() == Policy.Installer.EXTERNAL ? changed.guarded() : changed;
+    }
+
+    /// With heartbeats if Hotfleet restarts real machines, because a dead partner would otherwise count as up for ever.
+    public FleetDefinition guarded() {
+        return policy.installer() == Policy.Installer.EXTERNAL ? this : withHeartbeats();
+    }
+
+    /// Unchanged if the fleet has heartbeats already, or is not real.
+    public FleetDefinition withHeartbeats() {
+        return hasRealMachines() && heartbeatSeconds == null
+                ? new FleetDefinition(
+                        strategy,
+                        from,
+                        to,
+                        seed,
+                        policy,
+                        assumptions,
+                        releases,
+                        null,
+                        HEARTBEAT_SECONDS,
+                        rebootTimeoutSeconds)
+                : this;
+    }
+
+    /// Whether it is a live fleet on the wall clock, whose commands restart real machines.
+    public boolean hasRealMachines() {
+        return live() && clock == null;
     }
 
     /// The same without the releases after a month.

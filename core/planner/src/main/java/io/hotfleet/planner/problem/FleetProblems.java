@@ -1,7 +1,9 @@
 package io.hotfleet.planner.problem;
 
+import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.planner.restart.Restraints;
@@ -11,12 +13,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Finds the problems of a fleet's pause and rings.
+/// Finds the problems of a fleet's pause, rings and tables.
 @NullMarked
 record FleetProblems(LiveView in, Restraints restraints) {
 
     List<Problem> all() {
-        return Stream.of(restored(), emptyRings()).flatMap(some -> some).toList();
+        return Stream.of(restored(), emptyRings(), questions())
+                .flatMap(some -> some)
+                .toList();
     }
 
     private Stream<Problem> restored() {
@@ -32,19 +36,40 @@ record FleetProblems(LiveView in, Restraints restraints) {
     }
 
     /// The engine refills a ring once a freeze or hold has ended, but never with machines that have another window.
-    /// Only the automatic gate appoints stand-ins for single roles.
     private Stream<Problem> emptyRings() {
         Policy policy = in.policy();
         MaintenanceWindow broad = in.topology().lacksPilots() ? policy.windowOfRing(policy.broadRing()) : null;
         return IntStream.range(0, policy.broadRing())
                 .filter(ring -> broad != null && !policy.isTestRing(ring) && !broad.equals(policy.windowOfRing(ring)))
-                .filter(ring -> isEmpty(ring) || (ring == policy.perRoleRing() && !policy.hasAutoGate()))
+                .filter(this::isEmpty)
                 .mapToObj(ring -> Problem.of(
                         ProblemKind.POLICY,
                         policy.ringName(ring),
-                        (isEmpty(ring) ? ProblemText.CAUSE_RING_EMPTY : ProblemText.CAUSE_RING_LACKS_PILOTS)
-                                .of(policy.ringName(ring)),
+                        ProblemText.CAUSE_RING_EMPTY.of(policy.ringName(ring)),
                         ProblemText.DO_CHOOSE_PILOTS.of()));
+    }
+
+    private Stream<Problem> questions() {
+        TableFindings found = TableFindings.of(in.policy().tables());
+        return found.questions().stream()
+                .filter(ColumnQuestion::canChangeRestart)
+                .map(question -> {
+                    List<Problem.Affected> held = in.topology()
+                            .machines()
+                            .filter(member -> found.questionHolding(member.name())
+                                    .filter(question::equals)
+                                    .isPresent())
+                            .map(member -> new Problem.Affected(member.name(), null, 0))
+                            .toList();
+                    return Problem.of(
+                                    ProblemKind.QUESTION,
+                                    question.key(),
+                                    question.withOptions(),
+                                    ProblemText.DO_ANSWER_QUESTION.of())
+                            .on(
+                                    held.size(),
+                                    held.stream().limit(Problem.MACHINES_MAX).toList());
+                });
     }
 
     private boolean isEmpty(int ring) {

@@ -247,8 +247,14 @@ public final class Problems {
                 .anyMatch(one -> one.kind() == ProblemKind.BLOCKED && one.id().equals(missing))) {
             all.removeIf(one -> one.kind() == ProblemKind.STALLED && one.id().equals(missing));
         }
-        // A held host is one problem, however many rollouts it misses.
+        String witness = WaitCode.WITNESS_UNKNOWN.name();
+        if (all.stream()
+                .anyMatch(one -> one.kind() == ProblemKind.BLOCKED && one.id().equals(witness))) {
+            all.removeIf(one -> one.kind() != ProblemKind.BLOCKED && one.id().equals(witness));
+        }
+        // A held host or an open question is one problem, however many rollouts it misses.
         all.removeIf(one -> one.id().equals(WaitCode.HOST_HELD.name()));
+        all.removeIf(one -> one.id().equals(WaitCode.QUESTION_OPEN.name()));
         if (all.stream().anyMatch(one -> one.kind() == ProblemKind.RESTORED)) {
             all.removeIf(one -> one.id().equals(WaitCode.FLEET_PAUSED.name()));
         }

@@ -35,6 +35,7 @@ final class Remedies {
                     case ELIGIBILITY_UNKNOWN -> ProblemText.DO_SUPPLY_FACTS;
                     case HOTPATCH_MISSING -> ProblemText.DO_IMPORT_MONTH;
                     case NODE_DOWN -> ProblemText.DO_START_PEER;
+                    case WITNESS_UNKNOWN -> ProblemText.DO_STATE_WITNESS;
                     case NODE_REPORT -> ProblemText.DO_READ_LOG;
                     case NEVER_SEEN -> ProblemText.DO_INSTALL_AGENT;
                     case WINDOW_TOO_SHORT -> ProblemText.DO_LENGTHEN_WINDOW;

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.progress;
 
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.rollout.Rollout;
@@ -72,7 +73,7 @@ final class AlikeUnits {
         UnitSnapshot unit = facts.snapshot();
         Kind ring = root.then(unit.unit().ring());
         Kind kind = ring;
-        // With another installer, a held host has no obstacle, but its ring does not wait for it.
+        // With another installer, no ring waits for a held host or a machine without reports, which have no obstacle.
         HostedMachines hosts = reader.in().topology().dependencies().hosts();
         for (int i = 0; i < unit.nodes().size(); i++) {
             Node node = unit.nodes().get(i);
@@ -81,6 +82,7 @@ final class AlikeUnits {
             if (own == null
                     || reader.mayCountOthers(node)
                     || hosts.isHeld(node.machine())
+                    || (node.seq() == 0 && reader.in().policy().installer() == Policy.Installer.EXTERNAL)
                     || (!facts.incidents().isEmpty() && facts.incidents().containsKey(node.machine()))) {
                 return null;
             }

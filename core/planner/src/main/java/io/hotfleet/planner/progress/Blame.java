@@ -28,42 +28,41 @@ record Blame(UnitProgress unit, Member member) {
     /// A shorter soak says too little about stop errors to dismiss one.
     private static final long PROOF_MINUTES = Duration.ofDays(1).toMinutes();
 
-    /// Whether its failure does not count. With the automatic gate, an acceptance lasts until the machine recovers.
+    /// Whether its failure does not count. An acceptance lasts until the machine recovers.
     boolean isTolerated() {
         return unit.isMarked(member, Mark.Ruling.TOLERATED)
                 || unit.cameBackWithout(member)
-                || (isAuto() && marks().stillHas(Mark.Ruling.TOLERATED));
+                || marks().stillHas(Mark.Ruling.TOLERATED);
     }
 
     /// Whether an operator has decided that its ring does not wait for it, by name or by passing a freeze. Nor does
-    /// a ring wait for a host that may not restart.
+    /// a ring wait for a host that may not restart, or for a machine that shows nothing of its updates.
     boolean isExcused() {
         return unit.isMarked(member, Mark.Ruling.EXCUSED)
                 || unit.isSpared(member)
                 || isHeldHost()
-                || (isAuto() && marks().stillHas(Mark.Ruling.EXCUSED) && isTroubled());
+                || isUnobserved()
+                || (marks().stillHas(Mark.Ruling.EXCUSED) && isTroubled());
     }
 
     /// Whether it has missed a window of this rollout, or an earlier one through trouble that lasts.
     boolean isAbsent() {
         Mark.Event missed = marks().first(Mark.Kind.MISSED_WINDOW);
-        return missed != null && isAuto() && (missed.at() >= unit.rollout().appeared() || isTroubled());
+        return missed != null && (missed.at() >= unit.rollout().appeared() || isTroubled());
     }
 
     /// Whether it has installed nothing since it failed an earlier update, which others of its roles have soaked.
     boolean isChronic() {
         UnitReader reader = unit.reader();
-        return isAuto()
-                && unit.facts().incidents().getOrDefault(member.number(), List.of()).stream()
-                        .filter(failed -> failed.kind() == Incident.Kind.FAILED && failed.at() > marks().installedAt())
-                        .anyMatch(failed -> reader.plan()
-                                .offerOf(member.product(), failed.kb())
-                                .filter(offer ->
-                                        offer.appears() < unit.rollout().appeared())
-                                .flatMap(reader.gates()::of)
-                                .map(earlier -> earlier.clearance().soaked().keySet())
-                                .filter(soaked -> soaked.contains(failed.kb()) && soaked.containsAll(member.roles()))
-                                .isPresent());
+        return unit.facts().incidents().getOrDefault(member.number(), List.of()).stream()
+                .filter(failed -> failed.kind() == Incident.Kind.FAILED && failed.at() > marks().installedAt())
+                .anyMatch(failed -> reader.plan()
+                        .offerOf(member.product(), failed.kb())
+                        .filter(offer -> offer.appears() < unit.rollout().appeared())
+                        .flatMap(reader.gates()::of)
+                        .map(earlier -> earlier.clearance().soaked().keySet())
+                        .filter(soaked -> soaked.contains(failed.kb()) && soaked.containsAll(member.roles()))
+                        .isPresent());
     }
 
     /// Whether only a hold that lets rings continue delays it, or has cost it a window of this rollout.
@@ -91,8 +90,7 @@ record Blame(UnitProgress unit, Member member) {
     /// had soaked.
     private boolean isDecisive(Evidence evidence) {
         Clearance clearance = unit.rollout().clearance();
-        return isAuto()
-                && !evidence.accepted()
+        return !evidence.accepted()
                 && evidence.weight() != Evidence.Weight.WEAK
                 && (unit.facts().snapshot().unit().ring()
                                 < unit.reader().in().policy().productionRing()
@@ -166,8 +164,12 @@ record Blame(UnitProgress unit, Member member) {
                 && (in.policy().installer() == Policy.Installer.EXTERNAL || unit.needsRestart(member));
     }
 
-    private boolean isAuto() {
-        return unit.reader().in().policy().hasAutoGate();
+    /// Whether another tool installs, and the machine has never reported. Rings that the policy states still wait.
+    private boolean isUnobserved() {
+        Policy policy = unit.reader().in().policy();
+        return policy.installer() == Policy.Installer.EXTERNAL
+                && policy.hasDefaultRings()
+                && unit.facts().snapshot().node(member.number()).seq() == 0;
     }
 
     private Marks marks() {

@@ -120,21 +120,19 @@ public final class RolloutCount {
             return known;
         }
         Ring now = known == null ? shared.computeIfAbsent(unit.tally(), tally -> tally) : known;
-        if (unit.reader().in().policy().hasAutoGate()) {
-            traits.put(unit, staysUsual ? unchanged : machine -> false);
-            trying.set(
-                    state.unit(),
-                    state.open() != null
-                            && unit.offer() != null
-                            && unit.offer().has(state.open().kb())
-                            && unit.facts()
-                                            .snapshot()
-                                            .node(state.open().machine())
-                                            .marks()
-                                            .troubledSince()
-                                    == Minutes.NEVER
-                            && now.pending() > 0);
-        }
+        traits.put(unit, staysUsual ? unchanged : machine -> false);
+        trying.set(
+                state.unit(),
+                state.open() != null
+                        && unit.offer() != null
+                        && unit.offer().has(state.open().kb())
+                        && unit.facts()
+                                        .snapshot()
+                                        .node(state.open().machine())
+                                        .marks()
+                                        .troubledSince()
+                                == Minutes.NEVER
+                        && now.pending() > 0);
         noteAttempts(unit, now);
         installTimes.put(unit, now);
         noteHolds(unit, now);
@@ -282,8 +280,7 @@ public final class RolloutCount {
         int unconfirmed = !firstFailures.isEmpty() && havePilotsSoaked(policy, rollout)
                 ? firstFailures.values().stream().mapToInt(Integer::intValue).sum()
                 : 0;
-        return progress()
-                .breach(policy.failureGate(), policy::ringName, rollout.accepted(), trying.cardinality(), unconfirmed);
+        return progress().breach(policy, rollout.accepted(), trying.cardinality(), unconfirmed);
     }
 
     /// Why failures that await their retry keep the next batch or ring closed; empty if they do not.
@@ -294,7 +291,7 @@ public final class RolloutCount {
     /// The same for the batches of an earlier ring.
     public Optional<Message> awaitedRetries(Policy policy, Rollout rollout, int number) {
         Ring ring = progress().ring(number);
-        return policy.hasAutoGate() && !firstFailures.isEmpty() && ring.mostlyFails(rollout.accepted())
+        return !firstFailures.isEmpty() && ring.mostlyFails(rollout.accepted())
                 ? Optional.of(RolloutReason.RETRIES_AWAITED.of(
                         ring.failed(), ring.failed() + ring.done(), policy.ringName(ring.ring())))
                 : Optional.empty();
@@ -370,7 +367,7 @@ public final class RolloutCount {
             Message reason = RolloutReason.RING_UNTRIED.of(policy.ringName(last.ring()));
             return new Verdict(new Waiting(WaitCode.PILOT_MISSING, reason, null), stop, reason);
         }
-        long soakEnds = rollout.rings().soakEnds(policy);
+        long soakEnds = reader.ringSoakEnds(rollout);
         Message retries = awaitedRetries(policy, rollout).orElse(null);
         if (retries != null && Math.min(soakEnds, rollout.rings().batchSoakEnds(policy)) < Minutes.NEVER) {
             return new Verdict(new Waiting(WaitCode.RETRY, retries, null), stop, retries);

@@ -98,9 +98,7 @@ public record Suspicions(LiveView in, Collection<Rollout> all) {
             causes.add(new Cause(target, null, own.what()));
         }
         for (Rollout other : all) {
-            if (in.policy().hasAutoGate()
-                    && !other.key().product().equals(target.key().product())
-                    && isSameMonth(other, target)) {
+            if (!other.key().product().equals(target.key().product()) && isSameMonth(other, target)) {
                 causes.addAll(ofOtherProduct(other));
             }
         }

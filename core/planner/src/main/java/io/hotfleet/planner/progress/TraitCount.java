@@ -29,9 +29,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The machines of one rollout by their traits (see [Clearance]). Only the automatic gate needs them.
+/// The machines of one rollout by their traits (see [Clearance]).
 @NullMarked
 public final class TraitCount {
+    /// Waits that end without the trial of the unit that waits. If a partner's withdrawn command waived the trial, that
+    /// partner would get the command again, and lose it again.
+    private static final Set<WaitCode> PASSING_WAITS =
+            Set.of(WaitCode.DEFERRED, WaitCode.PILOT_AWAITED, WaitCode.WITHDRAWN_COMMAND);
+
     private static final long OUTDATED = Long.MIN_VALUE;
 
     private final Map<String, Trait> traits = new HashMap<>();
@@ -272,7 +277,7 @@ public final class TraitCount {
         return node.failure() == null
                 // Its peers may be waiting for this very trial.
                 && unit.held()
-                        .filter(held -> held.code() != WaitCode.DEFERRED && held.code() != WaitCode.PILOT_AWAITED)
+                        .filter(held -> !PASSING_WAITS.contains(held.code()))
                         .isEmpty()
                 && new LiveSelector(reader.in().selector(reader.gates()))
                         .select(node, member, unit.facts().snapshot().unit().ring(), reader.minute())

@@ -322,7 +322,7 @@ public record UnitProgress(
 
     private boolean failsLaterRelease(Member member, Node.Failure failure) {
         Offer.Dated failed = failure.update() == null ? null : reader.plan().row(member.product(), failure.update());
-        return reader.in().policy().hasAutoGate() && failed != null && failed.appears() > rollout.appeared();
+        return failed != null && failed.appears() > rollout.appeared();
     }
 
     /// An other update that has failed counts for the failure gate. One that is merely owed does not keep the Windows

@@ -18,6 +18,7 @@ import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.rollout.Incident;
+import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.selection.LiveSelector;
 import io.hotfleet.planner.selection.OtherRules;
@@ -161,8 +162,31 @@ public record UnitReader(LiveView in, RolloutGates gates) {
         return ring < 0
                 ? 0
                 : Expedite.shortened(
-                        in.policy().rings().get(ring).soakMinutes(),
-                        rollout.rings().expedite());
+                        in.policy().rings().get(ring).soak(), rollout.rings().expedite());
+    }
+
+    /// The end of a pilot's soak that begins in this minute. If stated rings omit it, it ends in time for the later
+    /// rings. The default rings keep it, because there each machine decides by its own window.
+    public long pilotSoakEnds(Rollout rollout, long begins) {
+        long ends = begins + pilotSoak(rollout);
+        return in.policy().omitsPilotSoak() && !in.policy().hasDefaultRings()
+                ? rollout.offer(plan())
+                        .map(offer -> Math.min(ends, gates.lastChances().ofPilotSoak(offer, begins)))
+                        .orElse(ends)
+                : ends;
+    }
+
+    /// When the soak of the rollout's last open ring ends; NEVER unless that ring is complete.
+    public long ringSoakEnds(Rollout rollout) {
+        RingState rings = rollout.rings();
+        Policy policy = in.policy();
+        long ends = rings.soakEnds(policy);
+        if (ends == Minutes.NEVER || rings.open() - 1 != policy.lastPilotRing() || !policy.omitsPilotSoak()) {
+            return ends;
+        }
+        boolean hasPilots = IntStream.range(0, rings.open()).anyMatch(ring -> in.topology().products().stream()
+                .anyMatch(product -> in.topology().units(product, ring) > 0));
+        return hasPilots ? pilotSoakEnds(rollout, rings.soakFrom()) : rings.soakFrom();
     }
 
     public OtherRules others() {

@@ -103,7 +103,7 @@ public record AppliedValues(Map<String, Integer> checksums) {
     private static String text(Object value) {
         if (value instanceof TableChoices tables) {
             // No file reverts a declined group, so that edit can be no conflict.
-            return tables.with(GroupAnswers.NONE).toString();
+            return tables.with(GroupAnswers.NONE).toString().replace(", held={}]", "]");
         }
         return value instanceof Map<?, ?> map
                 ? new TreeMap<Object, Object>(map).toString()

@@ -92,11 +92,6 @@ public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetH
         Roster members = fleet.roster();
         return new Review(
                 risks,
-                fleet.declared().simulated()
-                        ? List.of()
-                        : Protections.missing(after(), members).stream()
-                                .map(Text::of)
-                                .toList(),
                 settings,
                 members.machines.size(),
                 (int) members.clusters.values().stream()

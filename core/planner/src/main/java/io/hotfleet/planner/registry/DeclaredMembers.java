@@ -12,6 +12,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.track.Standing;
+import io.hotfleet.planner.cluster.ServiceMap;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.topology.FleetModel;
@@ -162,7 +163,7 @@ final class DeclaredMembers {
                 || stated.nodes().stream().anyMatch(declared::keepsWindow);
         return new StatedCluster(
                 stated.name(),
-                keepsWitness ? stored.witness() : wanted(stated.witness(), stored.witness()),
+                keepsWitness ? null : stated.witness(),
                 wanted(stated.clusteredRoles(), roles),
                 keepsWindow ? schedules.current(stated.name(), stored.window()) : ringWindows.own(stated, window),
                 stated.nodes(),
@@ -383,7 +384,7 @@ final class DeclaredMembers {
                 compareGroup(
                         before,
                         declared.keeps(AppliedValues.LIMITS, group.name()) ? after.stating(before.limits()) : after);
-            } else if (!(declared.isPartial() && isReplaced(group))) {
+            } else if (!(declared.isPartial() && (isReplaced(group) || isNeedlessProposal(group)))) {
                 membership.change(group.replacing(null, false));
                 changes.add(Subject.GROUP, Action.ADD, group.name());
             }
@@ -422,6 +423,18 @@ final class DeclaredMembers {
         if (changed) {
             membership.change(after);
         }
+    }
+
+    /// A table alone does not show the groups and clusters that the fleet has, so it proposes their members again.
+    private boolean isNeedlessProposal(MachineGroup group) {
+        if (!group.limits().isProposed()
+                || GroupAnswers.of(membership.definition().policy().tables()).accepts(group.name())) {
+            return false;
+        }
+        ServiceMap services = topology.dependencies().serviceMap();
+        return group.machines().stream().allMatch(name -> topology.find(name)
+                .filter(member -> !services.servicesOf(member.number()).isEmpty())
+                .isPresent());
     }
 
     /// Whether a fleet file has replaced the exported group of a domain's controllers, for example by one per site.

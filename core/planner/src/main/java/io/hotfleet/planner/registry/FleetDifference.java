@@ -14,7 +14,6 @@ import io.hotfleet.domain.ring.RingMembers;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.NewFreezes;
 import io.hotfleet.planner.action.Wakeups;
-import io.hotfleet.planner.cluster.UntestedClusters;
 import io.hotfleet.planner.entitlement.Entitlements;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -149,7 +148,6 @@ public final class FleetDifference {
                 changes.toList(),
                 List.of(),
                 policy,
-                UntestedClusters.of(policy, rings),
                 RingMembers.of(rings, policy),
                 rings.warnings(),
                 members.reported,

@@ -92,7 +92,7 @@ public final class Membership {
 
     /// Add a cluster before its nodes.
     public void add(StatedCluster stated, String fingerprint) {
-        RegisteredCluster cluster = stated.registered(registration.cluster());
+        RegisteredCluster cluster = inThisFleet(stated.registered(registration.cluster()));
         clusters.put(cluster.name(), cluster);
         edit.newClusters.put(cluster, fingerprint);
     }
@@ -128,7 +128,12 @@ public final class Membership {
 
     public void change(RegisteredCluster cluster) {
         reconfigured = true;
-        put(cluster);
+        put(inThisFleet(cluster));
+    }
+
+    /// No agent will report the witness of a simulated cluster.
+    private RegisteredCluster inThisFleet(RegisteredCluster cluster) {
+        return definition.clock() == null ? cluster : cluster.simulated(extent.clock() - 1);
     }
 
     public void change(RegisteredMachine machine) {

@@ -101,6 +101,7 @@ public record ResultingFleet(
     private List<RingUnit> ringUnits() {
         IntUnaryOperator kept = keptRings();
         Topology topology = topology(Policy.DEFAULT
+                .with(PolicySetting.RINGS, List.of(new Policy.Ring(null, 100, 0)))
                 .with(PolicySetting.PLACEMENTS, policy().placements())
                 .with(PolicySetting.ALLOW_OUTAGES, policy().allowOutages()));
         HostedMachines hosts = topology.dependencies().hosts();

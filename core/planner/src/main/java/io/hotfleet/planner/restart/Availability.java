@@ -262,8 +262,7 @@ public record Availability(RestartRules rules) {
     /// Whether an agent has reported that the cluster's witness is not online. A witness that is down with the machine
     /// that hosts it is the absence of that machine.
     public boolean hasFailedWitness(UnitSnapshot cluster) {
-        return cluster.cluster().quorum().witness()
-                && cluster.cluster().outages().hasFailedWitness();
+        return cluster.cluster().outages().hasFailedWitness();
     }
 
     boolean hasReportedDanger(UnitSnapshot unit) {

@@ -22,6 +22,7 @@ import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 ///    it can spare ([GroupCount]).
 /// 4. Refuse if the votes would not suffice although everybody is up. For a host, that is known beforehand: it is held.
 /// 5. Make a host wait for its own guests ([HostRules]).
+/// 6. Refuse if a cluster would depend on a witness whose place is unknown.
 ///
 /// The guarantees, which `RestartCheckTest` checks for every state of several small fleets:
 ///
@@ -78,6 +80,27 @@ final class RestartCheck {
     /// Null if the machine may restart.
     @Nullable
     Refusal refusal() {
+        Refusal found = amongKnownServices();
+        return found == null ? unknownWitness() : found;
+    }
+
+    private @Nullable Refusal unknownWitness() {
+        Set<Integer> clusters = related.dependencies().unknownWitnesses();
+        if (member == null || clusters.isEmpty()) {
+            return null;
+        }
+        String name = member.name();
+        return related.dependencies()
+                .serviceMap()
+                .needingWitness(machine, clusters)
+                .map(cluster -> Refusal.of(
+                        Urgency.AWAITED,
+                        WaitCode.WITNESS_UNKNOWN,
+                        WaitText.WITNESS_IS_UNKNOWN.of(name, cluster.name())))
+                .orElse(null);
+    }
+
+    private @Nullable Refusal amongKnownServices() {
         if (member == null || !related.concerns(machine)) {
             return inOwnCluster(false);
         }

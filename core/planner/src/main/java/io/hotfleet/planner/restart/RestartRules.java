@@ -4,7 +4,6 @@ import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetDefinition;
-import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
@@ -114,17 +113,6 @@ public record RestartRules(
         return related.concerns(member.number())
                 ? new RestartCheck(this, unit, member, minute).nextChange()
                 : Minutes.NEVER;
-    }
-
-    /// The first minute in which the unit's next node may be updated.
-    public long soaked(UnitSnapshot unit) {
-        return soaked(unit, null);
-    }
-
-    public long soaked(UnitSnapshot unit, @Nullable Expedite expedite) {
-        return unit.unit().cluster()
-                ? unit.state().restedFrom() + Expedite.shortened(fleet.policy().clusterSoakMinutes(), expedite)
-                : 0;
     }
 
     public static Obstacle neverSeen(Member member) {

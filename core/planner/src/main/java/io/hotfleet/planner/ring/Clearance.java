@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 /// @param heldTrials by role, the machine that later rings have passed although nobody had tried that role
 /// @param triedRoles the roles that no longer wait for such a machine, with the installation that has soaked instead.
 ///     They stay tried if that other machine loses the update or is retired
+/// @param shortSoak null unless machines wait for the default pilots
+/// @param keepsOneRing whether the rollout began before its fleet had the default rings, so that nobody waits for
+///     pilots
 @NullMarked
 public record Clearance(
         int pilotRing,
@@ -45,9 +48,23 @@ public record Clearance(
         @Nullable RingWait ringWait,
         boolean unproven,
         Map<String, HeldTrial> heldTrials,
-        Map<String, Long> triedRoles) {
+        Map<String, Long> triedRoles,
+        @Nullable ShortSoak shortSoak,
+        boolean keepsOneRing) {
     public static final Clearance NONE = new Clearance(
-            -1, Map.of(), Map.of(), Set.of(), Set.of(), null, Minutes.NEVER, null, false, Map.of(), Map.of());
+            -1,
+            Map.of(),
+            Map.of(),
+            Set.of(),
+            Set.of(),
+            null,
+            Minutes.NEVER,
+            null,
+            false,
+            Map.of(),
+            Map.of(),
+            null,
+            false);
 
     /// The names are stored.
     public enum Awaited {
@@ -113,7 +130,19 @@ public record Clearance(
 
     public Clearance withoutSuspicion() {
         return new Clearance(
-                pilotRing, soaked, awaited, ahead, dismissed, null, review, ringWait, unproven, heldTrials, triedRoles);
+                pilotRing,
+                soaked,
+                awaited,
+                ahead,
+                dismissed,
+                null,
+                review,
+                ringWait,
+                unproven,
+                heldTrials,
+                triedRoles,
+                shortSoak,
+                keepsOneRing);
     }
 
     /// Whether the suspicion keeps the update from the machine.
@@ -146,6 +175,14 @@ public record Clearance(
                 .findFirst()
                 .map(trait -> awaiting(member.name(), trait))
                 .orElse(null);
+    }
+
+    /// Whether each pilot that the machine waits for has had the update for the shortest soak.
+    boolean hasBrieflyTried(Member member, String kb) {
+        return shortSoak != null
+                && Stream.concat(member.roles().stream(), Stream.of(kb))
+                        .filter(awaited::containsKey)
+                        .allMatch(shortSoak.tried()::contains);
     }
 
     /// Whether the missing pilot is that of an update, and not of a role. The later rings then wait for it too, so

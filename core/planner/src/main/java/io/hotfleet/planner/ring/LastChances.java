@@ -1,5 +1,7 @@
 package io.hotfleet.planner.ring;
 
+import static io.hotfleet.planner.ring.MonthFit.MARGIN_MINUTES;
+
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
@@ -22,13 +24,16 @@ import org.jspecify.annotations.NullMarked;
 /// with ever later beginnings, until one more machine misses the next Patch Tuesday.
 @NullMarked
 public final class LastChances {
-    /// For agents that poll late, and for work that takes longer than assumed.
-    private static final int MARGIN_MINUTES = 120;
-
     /// Every round asks for the same last windows, so they are kept for as long as the topology.
     private static final Map<Topology, Shared> SHARED = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private record Shared(FleetDefinition fleet, List<Cohort> cohorts, Map<List<?>, Long> lastWindows) {}
+    private record Shared(
+            FleetDefinition fleet,
+            List<Cohort> cohorts,
+            Map<RingStart, Long> lastWindows,
+            Map<RingStart, Long> lastMinutes) {}
+
+    private record RingStart(String rollout, int ring, long earliest) {}
 
     private final FleetDefinition fleet;
     private final Topology topology;
@@ -43,9 +48,19 @@ public final class LastChances {
     ///
     /// @param opened when they could have begun
     public long ofRing(Offer month, int ring, long opened) {
-        return known.computeIfAbsent(
-                List.of(month.rollout(), ring, opened),
-                absent -> latest(month, interval(month.month()), opened, cohorts(month, ring)) - MARGIN_MINUTES);
+        return shared().lastMinutes()
+                .computeIfAbsent(
+                        new RingStart(month.rollout(), ring, opened),
+                        absent ->
+                                latest(month, interval(month.month()), opened, cohorts(month, ring)) - MARGIN_MINUTES);
+    }
+
+    /// When a soak of the pilots that begins in this minute has to end, so that the later rings get the month's
+    /// release. It is NEVER if the month is over by then.
+    public long ofPilotSoak(Offer offer, long begins) {
+        return begins < interval(offer.month()).next()
+                ? Math.max(begins, ofRing(offer, fleet.policy().lastPilotRing() + 1, begins))
+                : Minutes.NEVER;
     }
 
     /// When the last window opens in which the product's machines of a ring can begin, without a loss for them or later
@@ -53,7 +68,7 @@ public final class LastChances {
     public long lastWindow(Offer offer, int ring, long earliest) {
         return shared().lastWindows()
                 .computeIfAbsent(
-                        List.of(offer.rollout(), ring, earliest),
+                        new RingStart(offer.rollout(), ring, earliest),
                         absent -> Math.max(earliest, findLastWindow(offer, ring, earliest)));
     }
 
@@ -62,7 +77,7 @@ public final class LastChances {
         int first = cohorts.stream().mapToInt(Cohort::ring).min().orElse(ring);
         // The rings without such machines only soak.
         long soaks = fleet.policy().rings().subList(ring, first).stream()
-                .mapToLong(Policy.Ring::soakMinutes)
+                .mapToLong(Policy.Ring::soak)
                 .sum();
         // An out-of-band release can appear before the Patch Tuesday of its month.
         MonthWalk.Interval own = interval(offer.month());
@@ -96,7 +111,11 @@ public final class LastChances {
     private Shared shared() {
         Shared shared = SHARED.get(topology);
         if (shared == null || !shared.fleet().equals(fleet)) {
-            shared = new Shared(fleet, List.copyOf(Cohort.of(topology).keySet()), new ConcurrentHashMap<>());
+            shared = new Shared(
+                    fleet,
+                    List.copyOf(Cohort.of(topology).keySet()),
+                    new ConcurrentHashMap<>(),
+                    new ConcurrentHashMap<>());
             SHARED.put(topology, shared);
         }
         return shared;

@@ -338,14 +338,14 @@ record LayoutSearch(
     /// @param innerMax limits the soaks between batches and between the nodes of a cluster
     private Policy shortened(int soakMax, int innerMax, boolean batches) {
         Policy policy = fleet.policy();
-        return policy.with(PolicySetting.CLUSTER_SOAK, Math.min(policy.clusterSoakMinutes(), innerMax))
+        return policy.with(PolicySetting.CLUSTER_SOAK, Math.min(policy.clusterSoak(), innerMax))
                 .with(
                         PolicySetting.RINGS,
                         policy.rings().stream()
                                 .map(ring -> new Policy.Ring(
                                         ring.name(),
                                         ring.sharePercent(),
-                                        Math.min(ring.soakMinutes(), soakMax),
+                                        Math.min(ring.soak(), soakMax),
                                         ring.machines(),
                                         ring.roles(),
                                         ring.assigned(),

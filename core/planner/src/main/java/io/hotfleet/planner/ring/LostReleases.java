@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
@@ -61,10 +62,36 @@ public record LostReleases(
     public static Optional<LostReleases> of(Topology topology, FleetDefinition fleet) {
         Known known = KNOWN.get(topology);
         if (known == null || !known.fleet().equals(fleet)) {
-            known = new Known(fleet, find(topology, fleet));
+            known = new Known(fleet, find(topology, withShortestSoaks(fleet), fleet.policy()));
             KNOWN.put(topology, known);
         }
         return known.result();
+    }
+
+    /// The soaks that a policy omits shrink, and restarts omit .NET, before a release is lost.
+    private static FleetDefinition withShortestSoaks(FleetDefinition fleet) {
+        Policy policy = fleet.policy();
+        List<Policy.Ring> rings = policy.rings().stream()
+                .map(ring -> ring.soakMinutes() == null ? ring.soaking(0) : ring)
+                .toList();
+        return fleet.with(
+                policy.with(PolicySetting.CLUSTER_SOAK, Objects.requireNonNullElse(policy.clusterSoakMinutes(), 0))
+                        .with(
+                                PolicySetting.OTHER_UPDATES,
+                                Objects.requireNonNullElse(policy.otherUpdates(), Policy.OtherUpdates.REPORT))
+                        .with(
+                                PolicySetting.RINGS,
+                                policy.hasDefaultRings() ? rings.subList(policy.broadRing(), rings.size()) : rings));
+    }
+
+    /// Where only one ring is left, it has all cohorts.
+    private static List<List<Cohort>> byRing(Set<Cohort> cohorts, Policy policy) {
+        int last = policy.rings().size() - 1;
+        return IntStream.rangeClosed(0, last)
+                .mapToObj(ring -> cohorts.stream()
+                        .filter(cohort -> Math.min(cohort.ring(), last) == ring)
+                        .toList())
+                .toList();
     }
 
     /// With the first month from this minute on whose release is lost.
@@ -112,8 +139,9 @@ public record LostReleases(
     /// The freezes that touch the releases of some months, and the machines that lose a release only because of them.
     /// A freeze is intended and ends, so it is no fault of the policy.
     public static List<Diagnostic> toFreezes(
-            Topology topology, FleetDefinition fleet, YearMonth first, YearMonth last) {
-        FreezeCalendar freezes = FreezeCalendar.of(fleet.policy());
+            Topology topology, FleetDefinition stated, YearMonth first, YearMonth last) {
+        FreezeCalendar freezes = FreezeCalendar.of(stated.policy());
+        FleetDefinition fleet = withShortestSoaks(stated);
         List<Diagnostic> found = new ArrayList<>();
         for (YearMonth month = first; !month.isAfter(last); month = month.plusMonths(1)) {
             MonthWalk.Interval frozen = MonthWalk.Interval.of(month, freezes);
@@ -139,19 +167,13 @@ public record LostReleases(
         return found.stream().distinct().toList();
     }
 
-    private static List<List<Cohort>> byRing(Set<Cohort> cohorts, Policy policy) {
-        return IntStream.range(0, policy.rings().size())
-                .mapToObj(ring ->
-                        cohorts.stream().filter(cohort -> cohort.ring() == ring).toList())
-                .toList();
-    }
-
     private static Set<Cohort> lost(
             Topology topology, FleetDefinition fleet, List<List<Cohort>> rings, MonthWalk.Interval month) {
         return MonthWalk.begin(fleet, month, false, topology.products()).lostIn(rings);
     }
 
-    private static Optional<LostReleases> find(Topology topology, FleetDefinition fleet) {
+    /// @param stated the policy whose rings have the units
+    private static Optional<LostReleases> find(Topology topology, FleetDefinition fleet, Policy stated) {
         Policy policy = fleet.policy();
         Map<Cohort, List<Integer>> cohorts = Cohort.of(topology);
         List<List<Cohort>> rings = byRing(cohorts.keySet(), policy);
@@ -165,7 +187,7 @@ public record LostReleases(
                 .map(Cohort::ring)
                 .distinct()
                 .sorted()
-                .map(policy::ringName)
+                .map(stated::ringName)
                 .toList();
         List<String> products = topology.products();
         Optional<LayoutSearch.Layout> found = new LayoutSearch(fleet, products, rings, months)
@@ -173,7 +195,9 @@ public record LostReleases(
         Map<YearMonth, Boolean> losing = new ConcurrentHashMap<>();
         Message remedy = found.map(layout -> MonthText.WORKING_LAYOUT.of(Message.joined(
                         "; ",
-                        Stream.concat(soaks(policy, layout.policy()).stream(), windows(layout, cohorts, topology))
+                        Stream.concat(
+                                        soaks(policy, layout.policy()).stream(),
+                                        windows(layout, cohorts, topology, stated))
                                 .toList())))
                 .orElseGet(MonthText.NO_LAYOUT::of);
         return Optional.of(new LostReleases(
@@ -218,14 +242,14 @@ public record LostReleases(
 
     private static List<Message> soaks(Policy before, Policy now) {
         List<Message> steps = new ArrayList<>();
-        if (before.clusterSoakMinutes() != now.clusterSoakMinutes()) {
-            steps.add(MonthText.SET_IN_POLICY.of(setting("clusterSoak", now.clusterSoakMinutes())));
+        if (before.clusterSoak() != now.clusterSoak()) {
+            steps.add(MonthText.SET_IN_POLICY.of(setting("clusterSoak", now.clusterSoak())));
         }
         for (int ring = 0; ring < now.rings().size(); ring++) {
             Policy.Ring was = before.rings().get(ring);
             Policy.Ring is = now.rings().get(ring);
-            if (was.soakMinutes() != is.soakMinutes()) {
-                steps.add(MonthText.SET_IN_RING.of(now.ringName(ring), setting("soak", is.soakMinutes())));
+            if (was.soak() != is.soak()) {
+                steps.add(MonthText.SET_IN_RING.of(now.ringName(ring), setting("soak", is.soak())));
             }
             if (!Objects.equals(was.batchPercent(), is.batchPercent())) {
                 steps.add(MonthText.REMOVE_BATCHES.of(now.ringName(ring)));
@@ -241,7 +265,7 @@ public record LostReleases(
     }
 
     private static Stream<Message> windows(
-            LayoutSearch.Layout layout, Map<Cohort, List<Integer>> cohorts, Topology topology) {
+            LayoutSearch.Layout layout, Map<Cohort, List<Integer>> cohorts, Topology topology, Policy stated) {
         record Move(int ring, Message from, Message to) {}
         Map<Move, List<Integer>> moves =
                 new TreeMap<>(Comparator.comparingInt(Move::ring).thenComparing(move -> move.from() + " " + move.to()));
@@ -256,7 +280,7 @@ public record LostReleases(
         moves.keySet().removeIf(move -> move.from().equals(move.to()));
         return moves.entrySet().stream()
                 .map(move -> MonthText.MOVE_WINDOW.of(
-                        layout.policy().ringName(move.getKey().ring()),
+                        stated.ringName(move.getKey().ring()),
                         move.getKey().from(),
                         move.getKey().to(),
                         names(move.getValue(), topology)));

@@ -77,11 +77,11 @@ record MonthWalk(
             return new Interval(releaseIn(month), releaseIn(month.plusMonths(1)), new HashMap<>(), freezes);
         }
 
-        /// Like [#start], but clear of the cohort's freezes.
-        long unfrozenStart(Cohort cohort, long ready, long seconds) {
-            long start = start(cohort.window(), ready, seconds);
-            return freezes.during(cohort.ring(), start, start + Math.ceilDiv(seconds, SECONDS_A_MINUTE))
-                    .map(freeze -> unfrozenStart(cohort, freeze.end(), seconds))
+        /// Like [#start], but clear of the ring's freezes.
+        long unfrozenStart(int ring, @Nullable MaintenanceWindow window, long ready, long seconds) {
+            long start = start(window, ready, seconds);
+            return freezes.during(ring, start, start + Math.ceilDiv(seconds, SECONDS_A_MINUTE))
+                    .map(freeze -> unfrozenStart(ring, window, freeze.end(), seconds))
                     .orElse(start);
         }
 
@@ -94,7 +94,7 @@ record MonthWalk(
             if (window == null || ready >= next) {
                 return ready < next ? ready : Minutes.NEVER;
             }
-            for (MaintenanceWindow.Span span : known.computeIfAbsent(window, this::spans)) {
+            for (MaintenanceWindow.Span span : spansOf(window)) {
                 long start = Math.max(ready, span.start());
                 if (seconds <= (span.end() - start) * SECONDS_A_MINUTE) {
                     return start;
@@ -108,8 +108,11 @@ record MonthWalk(
         }
 
         boolean overlap(MaintenanceWindow one, MaintenanceWindow other) {
-            return known.computeIfAbsent(one, this::spans).stream()
-                    .anyMatch(span -> start(other, span.start(), 1) < span.end());
+            return spansOf(one).stream().anyMatch(span -> start(other, span.start(), 1) < span.end());
+        }
+
+        List<MaintenanceWindow.Span> spansOf(MaintenanceWindow window) {
+            return known.computeIfAbsent(window, this::spans);
         }
 
         private List<MaintenanceWindow.Span> spans(MaintenanceWindow window) {
@@ -174,16 +177,16 @@ record MonthWalk(
         // The engine passes a late ring only when it must, but the same machines get the release either way.
         turns.forEach((product, own) -> done.put(product, majorityEnd(own)));
         long last = latest(done, done.keySet());
-        // With the automatic gate, a product without pilots waits for those of the other products.
+        // A product without pilots waits for those of the other products.
         Policy policy = fleet.policy();
-        boolean awaitsPilots = policy.hasAutoGate() && ring == policy.lastPilotRing();
+        boolean awaitsPilots = ring == policy.lastPilotRing();
         long soaksAlone = month.release()
                 + policy.rings().stream()
                         .limit(ring)
-                        .mapToLong(Policy.Ring::soakMinutes)
+                        .mapToLong(Policy.Ring::soak)
                         .sum();
         done.replaceAll(
-                (product, end) -> (cautious || (awaitsPilots && end == soaksAlone) ? last : end) + rules.soakMinutes());
+                (product, end) -> (cautious || (awaitsPilots && end == soaksAlone) ? last : end) + rules.soak());
         return new MonthWalk(fleet, month, cautious, done, firsts, late);
     }
 
@@ -238,9 +241,9 @@ record MonthWalk(
         long end = ready;
         for (int turn = 0; turn < turns; turn++) {
             boolean followsNode = turn > 0 && turn < cohort.nodes();
-            boolean followsFirstOfGroup = turn == 1 && cohort.leads() && policy.hasAutoGate();
-            long soak = followsNode || followsFirstOfGroup ? policy.clusterSoakMinutes() : 0;
-            long start = month.unfrozenStart(cohort, end + soak, longest);
+            boolean followsFirstOfGroup = turn == 1 && cohort.leads();
+            long soak = followsNode || followsFirstOfGroup ? policy.clusterSoak() : 0;
+            long start = month.unfrozenStart(cohort.ring(), cohort.window(), end + soak, longest);
             if (start == Minutes.NEVER) {
                 all.add(new Turn(start, machines * (turns - turn)));
                 break;

@@ -27,8 +27,9 @@ import org.jspecify.annotations.NullMarked;
 /// 2. Each pilot ring gets the first weeknight on which it is open, unless its own windows are as early.
 /// 3. A ring that gets a weeknight names its present pilots in place of its share, because only named
 ///    machines may use that window. It keeps `perRole`, so that a lost pilot is replaced.
+/// 4. The last pilot ring soaks for two days, unless it states its soak.
 ///
-/// Soaks, batches and the members of patch groups stay as they are.
+/// Other soaks, batches and the members of patch groups stay as they are.
 @NullMarked
 public final class PromptPace {
     private static final String EVENINGS = "mon-fri 18:00-23:00";
@@ -37,6 +38,9 @@ public final class PromptPace {
     private static final int IMPORT_MINUTES = 12 * 60;
     /// What a ring's updates take. A weeknight of which less is left is of no use.
     private static final int WORK_MINUTES = 60;
+
+    /// No week lies between the rings at this pace, so the soak is the whole trial.
+    private static final int SOAK_MINUTES = 2 * 24 * 60;
 
     private PromptPace() {}
 
@@ -49,6 +53,10 @@ public final class PromptPace {
             return policy;
         }
         List<Policy.Ring> rings = new ArrayList<>(policy.rings());
+        int last = policy.lastPilotRing();
+        if (last >= 0 && rings.get(last).soakMinutes() == null) {
+            rings.set(last, rings.get(last).soaking(SOAK_MINUTES));
+        }
         Map<String, String> nights = new TreeMap<>(policy.allExtraWindows());
         long ready = Minutes.of(PatchTuesday.releaseInstant(PatchTuesday.of(month))) + IMPORT_MINUTES;
         for (int ring = 0; policy.isPilotRing(ring); ring++) {
@@ -69,7 +77,7 @@ public final class PromptPace {
                     start = early;
                 }
             }
-            ready = start + WORK_MINUTES + rings.get(ring).soakMinutes();
+            ready = start + WORK_MINUTES + rings.get(ring).soak();
         }
         int next = policy.lastPilotRing() + 1;
         if (policy.with(PolicySetting.RINGS, rings).isPilotRing(next)) {

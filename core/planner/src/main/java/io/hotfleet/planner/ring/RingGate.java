@@ -1,5 +1,6 @@
 package io.hotfleet.planner.ring;
 
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.Offer;
@@ -84,6 +85,31 @@ public interface RingGate {
     /// have soaked, and a longer wait would cost the machine this release too.
     default long overtakesFrom(Offer offer, int machine) {
         return Minutes.NEVER;
+    }
+
+    /// Whether the machine no longer waits for its pilots, because that would cost it the month. See [MonthFit].
+    default boolean leavesPilots(Offer offer, Member member, String kb, boolean restart, long minute) {
+        return false;
+    }
+
+    /// The first minute after this one in which that may become true for the unit; or NEVER.
+    default long nextImpatience(Unit unit, long minute) {
+        return Minutes.NEVER;
+    }
+
+    /// The minutes between two nodes of the unit, or after the first machine of its group, before any expedite.
+    default int clusterSoak(Policy policy, int unit, boolean restart, long minute) {
+        return policy.clusterSoak();
+    }
+
+    /// Whether the unit's restarts can include other updates without costing a machine its month.
+    default boolean hasRoomForOthers(int unit, long minute) {
+        return true;
+    }
+
+    /// Whether the unit's restart can wait until a minute for the trial of another update, and still keep the month.
+    default boolean canAwaitOthers(int unit, long minute, long until) {
+        return true;
     }
 
     /// Whether the unit is in its ring by its name, role or column, and not by a share.

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.ring;
 
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.domain.time.Minutes;
@@ -8,6 +9,7 @@ import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -32,6 +34,9 @@ public final class RolloutGates implements RingGate {
     private final Map<String, Expedite> expedited = new HashMap<>();
     private final IdentityHashMap<Offer, Optional<Entry>> byOffer = new IdentityHashMap<>();
     private final IdentityHashMap<Offer, Optional<Offer>> apart = new IdentityHashMap<>();
+
+    private final List<Entry> withShortSoak = new ArrayList<>();
+    private @Nullable MonthFit lastFit;
 
     public enum Status {
         ACTIVE,
@@ -94,6 +99,9 @@ public final class RolloutGates implements RingGate {
         this.plan = plan;
         this.rollouts = rollouts;
         for (Entry rollout : rollouts) {
+            if (rollout.clearance().shortSoak() != null) {
+                withShortSoak.add(rollout);
+            }
             if (rollout.expedite() != null && rollout.status() == Status.ACTIVE) {
                 expedited.put(rollout.id(), rollout.expedite());
             }
@@ -131,7 +139,81 @@ public final class RolloutGates implements RingGate {
         int batch = topology.batchOf(member.number());
         boolean open = batch == 0
                 || (rollout != null && (rollout.status == Status.FINISHED || batch < rollout.batchesOf(ring)));
-        return open ? opens(offer, ring) : Minutes.NEVER;
+        long opens = open ? opens(offer, ring) : Minutes.NEVER;
+        if (rollout == null || ring == 0 || follows(offer)) {
+            return opens;
+        }
+        long impatient = patienceEnds(rollout, topology.unitNumberOf(member.number()), true);
+        return Math.min(opens, Math.max(opens(offer, 0), impatient));
+    }
+
+    @Override
+    public boolean leavesPilots(Offer offer, Member member, String kb, boolean restart, long minute) {
+        Entry rollout = of(offer).orElse(null);
+        int unit = topology.unitNumberOf(member.number());
+        if (rollout == null || patienceEnds(rollout, unit, restart) > minute) {
+            return false;
+        }
+        return rollout.clearance.keepsOneRing()
+                || rollout.clearance.hasBrieflyTried(member, kb)
+                || fit(rollout).orElseThrow().cannotWait(unit, member, restart);
+    }
+
+    @Override
+    public long nextImpatience(Unit unit, long minute) {
+        long next = Minutes.NEVER;
+        for (Entry rollout : unit.ring() == 0 || unit.window() == null ? List.<Entry>of() : withShortSoak) {
+            for (boolean restart : new boolean[] {true, false}) {
+                long ends = patienceEnds(rollout, unit.number(), restart);
+                next = ends > minute ? Math.min(next, ends) : next;
+            }
+        }
+        return next;
+    }
+
+    private long patienceEnds(Entry rollout, int unit, boolean restart) {
+        if (!plan.definition().policy().hasDefaultRings()) {
+            return Minutes.NEVER;
+        }
+        return rollout.clearance.keepsOneRing()
+                ? 0
+                : fit(rollout).map(fit -> fit.patienceEnds(unit, restart)).orElse(Minutes.NEVER);
+    }
+
+    /// Empty unless the last round has judged the rollout's pilots under the present fit.
+    private Optional<MonthFit> fit(Entry rollout) {
+        ShortSoak soak = rollout.clearance.shortSoak();
+        if (soak == null) {
+            return Optional.empty();
+        }
+        if (lastFit == null || !lastFit.month().equals(soak.month())) {
+            lastFit = MonthFit.of(topology, plan.definition(), soak.month());
+        }
+        return lastFit.digest() == soak.digest() ? Optional.of(lastFit) : Optional.empty();
+    }
+
+    public MonthFit fitAt(long minute) {
+        if (lastFit == null || !lastFit.contains(minute)) {
+            lastFit = MonthFit.at(topology, plan.definition(), minute);
+        }
+        return lastFit;
+    }
+
+    @Override
+    public int clusterSoak(Policy policy, int unit, boolean restart, long minute) {
+        return policy.clusterSoakMinutes() == null ? fitAt(minute).clusterSoak(unit, restart) : policy.clusterSoak();
+    }
+
+    @Override
+    public boolean hasRoomForOthers(int unit, long minute) {
+        return plan.definition().policy().otherUpdates() != null
+                || fitAt(minute).hasRoomForOthers(unit);
+    }
+
+    @Override
+    public boolean canAwaitOthers(int unit, long minute, long until) {
+        return plan.definition().policy().otherUpdates() != null
+                || until <= fitAt(minute).latestRestart(unit);
     }
 
     private boolean goesAhead(Entry rollout, Member member) {

@@ -29,22 +29,25 @@ public record HarmLimits(Policy policy, Rollout rollout, long minute) {
     }
 
     public Effect effect(Ring ring) {
-        Effect effect = byGate(ring);
-        return effect == Effect.NONE && ring.holding() > 0 ? Effect.HOLD : effect;
+        Effect automatic = byRules(ring);
+        Effect limited = byLimit(ring);
+        return limited.compareTo(automatic) > 0 ? limited : automatic;
     }
 
-    private Effect byGate(Ring ring) {
-        int unhealthy = ring.unhealthy() - ring.accepted();
-        FailureGate gate = policy.failureGate();
-        if (unhealthy == 0) {
-            return Effect.NONE;
-        }
-        if (policy.hasAutoGate() && ring.decisive() > 0) {
+    private Effect byRules(Ring ring) {
+        boolean isHarmed = ring.unhealthy() > ring.accepted();
+        if (isHarmed && ring.decisive() > 0) {
             return Effect.STOP;
         }
-        if (gate == null || gate.isAuto()) {
-            int holding = gate == null ? unhealthy : ring.suspected();
-            return (holding > 0 && !isLast(ring)) || reachesThreshold(holding, ring) ? Effect.HOLD : Effect.NONE;
+        boolean isSuspected = (ring.suspected() > 0 && !isLast(ring)) || reachesThreshold(ring.suspected(), ring);
+        return (isHarmed && isSuspected) || ring.holding() > 0 ? Effect.HOLD : Effect.NONE;
+    }
+
+    /// The effect of the policy's number or share alone.
+    public Effect byLimit(Ring ring) {
+        FailureGate gate = policy.failureLimit().orElse(null);
+        if (gate == null || ring.unhealthy() == ring.accepted()) {
+            return Effect.NONE;
         }
         int strong = strong(ring);
         int limit = gate.bears(ring.machines());

@@ -83,7 +83,7 @@ public record RingState(
     private long soakEnds(Policy policy, @Nullable Expedite hurry) {
         return soakFrom == Minutes.NEVER || open() >= policy.rings().size()
                 ? Minutes.NEVER
-                : soakFrom + Expedite.shortened(policy.rings().get(open() - 1).soakMinutes(), hurry);
+                : soakFrom + Expedite.shortened(policy.rings().get(open() - 1).soak(), hurry);
     }
 
     /// The same as if the rollout were not expedited. Weak evidence holds it until then, but does not stop it.
@@ -178,8 +178,7 @@ public record RingState(
     /// No machine stands in for a test ring, so one of its own has to soak the update, unless an earlier ring has.
     /// A later pilot ring that has a product's first machines gets a stand-in instead.
     public static boolean lacksTest(RolloutProgress progress, int ring, Policy policy) {
-        return policy.hasAutoGate()
-                && policy.isTestRing(ring)
+        return policy.isTestRing(ring)
                 && progress.ring(ring).lacksTrial()
                 && progress.first(ring).done() == 0
                 && !(ring > 0

@@ -1,13 +1,13 @@
 package io.hotfleet.planner.rollout;
 
 import io.hotfleet.domain.fleet.FailureGate;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /// How far a rollout is.
@@ -287,30 +287,29 @@ public record RolloutProgress(List<Ring> rings, List<String> suspects) {
         return words.isEmpty() ? null : Message.joined("; ", words);
     }
 
-    /// Empty while every ring bears its failures; those that were accepted do not count.
+    /// Empty while the automatic rule, and every ring's limit, bear the failures; those that were accepted do not
+    /// count.
     ///
     /// @param trying how many installations are under way; failures are reported sooner than successes
-    /// @param unconfirmed how many failures the automatic gate ignores until their retry
-    public Optional<Message> breach(
-            FailureGate gate, IntFunction<String> ringName, int[] accepted, int trying, int unconfirmed) {
-        if (gate != null && gate.isAuto()) {
-            int failed = -unconfirmed;
-            int tried = trying;
-            for (Ring ring : rings) {
-                failed += ring.countingFailures(accepted);
-                tried += ring.done + ring.failed;
-            }
-            return failed >= AUTO_FAILURES && failed * 100 >= tried * AUTO_FAILURES_PERCENT
-                    ? Optional.of(RolloutReason.FAILURES_AUTO.of(failed, tried))
-                    : Optional.empty();
-        }
+    /// @param unconfirmed how many failures the automatic rule ignores until their retry
+    public Optional<Message> breach(Policy policy, int[] accepted, int trying, int unconfirmed) {
+        FailureGate limit = policy.failureLimit().orElse(null);
+        int failed = -unconfirmed;
+        int tried = trying;
         for (Ring ring : rings) {
-            if (gate != null && ring.failed() > 0 && ring.failed() > ring.failuresMax(gate, accepted)) {
+            if (limit != null && ring.failed() > 0 && ring.failed() > ring.failuresMax(limit, accepted)) {
                 return Optional.of(RolloutReason.FAILURE_LIMIT.of(
-                        ringName.apply(ring.ring()), ring.failed(), ring.machines(), ring.failuresMax(gate, accepted)));
+                        policy.ringName(ring.ring()),
+                        ring.failed(),
+                        ring.machines(),
+                        ring.failuresMax(limit, accepted)));
             }
+            failed += ring.countingFailures(accepted);
+            tried += ring.done + ring.failed;
         }
-        return Optional.empty();
+        return failed >= AUTO_FAILURES && failed * 100 >= tried * AUTO_FAILURES_PERCENT
+                ? Optional.of(RolloutReason.FAILURES_AUTO.of(failed, tried))
+                : Optional.empty();
     }
 
     /// The failures of each ring.

@@ -7,6 +7,7 @@ import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.RolloutGates;
+import io.hotfleet.planner.ring.ShortSoak;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.rollout.RolloutState;
@@ -20,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Stores each rollout's [Clearance], from [Suspicions], [PilotWaits], [HeldTrials] and [ProductWaits].
+/// Stores each rollout's [Clearance], from [Suspicions], [PilotWaits], [ShortSoaks], [HeldTrials] and [ProductWaits].
 /// It wakes the units that a change affects.
 @NullMarked
 record Clearances(
@@ -49,8 +50,10 @@ record Clearances(
             }
             boolean beyondPilots = rollout.rings().open() > now.pilotRing() + 1
                     || !now.ahead().isEmpty()
+                    || now.shortSoak() != null
                     || rollout.state().ended();
             if (!Objects.equals(now.ringWait(), before.ringWait())
+                    || !Objects.equals(now.shortSoak(), before.shortSoak())
                     || !now.heldTrials().equals(before.heldTrials())) {
                 new ProductUnits(in, counts, rollout).wakeAll();
             } else if (!now.awaited().equals(before.awaited())
@@ -93,27 +96,22 @@ record Clearances(
         boolean unproven = isUnproven(rollout);
         Map<String, Long> triedRoles = over ? Map.of() : held.triedRoles();
         long passes = new LateRings(reader, counts).passesAt(rollout);
-        long lateReview = passes > in.minute() ? passes : Minutes.NEVER;
-        if (heldTrials.isEmpty()
-                && lateReview == Minutes.NEVER
-                && triedRoles.isEmpty()
-                && suspicion == null
-                && ringWait == null
-                && !unproven
-                && before.ahead().isEmpty()
-                && !in.policy().hasAutoGate()) {
-            return Clearance.NONE;
-        }
+        long soakEnds = reader.ringSoakEnds(rollout);
+        boolean isShortened = soakEnds < rollout.rings().soakEnds(in.policy());
         int pilotRing = in.policy().lastPilotRing();
         // A machine that went ahead under other rings must not overtake the new pilots.
         Set<Integer> ahead = new HashSet<>(pilotRing > before.pilotRing() ? Set.of() : before.ahead());
         if (suspicion != null && rollout.rings().open() > pilotRing + 1) {
             causes.forEach(cause -> ahead.addAll(cause.trials()));
         }
-        Clearance pilots = in.policy().hasAutoGate()
-                ? new PilotWaits(reader, counts, month, approved, upToDate, suspicion != null, lacksPilots)
-                        .of(rollout, ahead)
-                : Clearance.NONE;
+        PilotWaits pilotWaits =
+                new PilotWaits(reader, counts, month, approved, upToDate, suspicion != null, lacksPilots);
+        Clearance pilots = pilotWaits.of(rollout, ahead);
+        ShortSoaks shortSoaks = new ShortSoaks(reader, pilotWaits);
+        ShortSoak shortSoak = shortSoaks.of(rollout, pilots.awaited().keySet());
+        long ringReview = Math.min(ahead(passes), isShortened ? ahead(soakEnds) : Minutes.NEVER);
+        long waitReview =
+                Math.min(Math.min(pilots.review(), shortSoaks.review()), Math.min(products.review(), held.review()));
         // A message that was stored can differ in the types of its arguments.
         boolean same = suspicion != null
                 && before.suspicion() != null
@@ -127,13 +125,17 @@ record Clearances(
                 Set.copyOf(ahead),
                 pilots.dismissed(),
                 same ? before.suspicion() : suspicion,
-                Math.min(
-                        Math.min(Math.min(pilots.review(), lateReview), Math.min(products.review(), held.review())),
-                        suspicion == null ? Minutes.NEVER : nextCure),
+                Math.min(Math.min(ringReview, waitReview), suspicion == null ? Minutes.NEVER : nextCure),
                 ringWait,
                 unproven,
                 heldTrials,
-                triedRoles);
+                triedRoles,
+                shortSoak,
+                before.keepsOneRing());
+    }
+
+    private long ahead(long minute) {
+        return minute > in.minute() ? minute : Minutes.NEVER;
     }
 
     /// It stays so until the skipped machines have the update or a later one.

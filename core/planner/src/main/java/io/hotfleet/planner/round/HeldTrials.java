@@ -82,8 +82,7 @@ final class HeldTrials {
         int unit = reader.in().topology().unitNumberOf(member.number());
         int ring = reader.in().topology().ring(unit);
         int soak = Expedite.shortened(
-                reader.in().policy().rings().get(ring).soakMinutes(),
-                rollout.rings().expedite());
+                reader.in().policy().rings().get(ring).soak(), rollout.rings().expedite());
         for (String role : member.roles()) {
             Clearance.HeldTrial known = trials.get(role);
             if (known != null && known.ring() <= ring) {

@@ -44,7 +44,7 @@ record LateRings(UnitReader reader, RolloutCounts counts) {
             return Minutes.NEVER;
         }
         int soak = Expedite.shortened(
-                policy.rings().get(lateRing).soakMinutes(), late.rings().expedite());
+                policy.rings().get(lateRing).soak(), late.rings().expedite());
         return reader.gates().lastChances().lastWindow(waiting, waitingRing, majority + soak);
     }
 

@@ -194,10 +194,8 @@ final class LiveDecisions {
                     && !liveness.postpones(unit.unit())
                     && !unreviewed.contains(unit.unit().number())) {
                 UnitSnapshot now = unit.state().open() == null ? decide(planner, unit) : await(planner, unit);
-                long review = in.policy().hasAutoGate()
-                        ? MachineReview.next(
-                                in, rollouts, now, holds.get(now.unit().number()))
-                        : Minutes.NEVER;
+                long review = MachineReview.next(
+                        in, rollouts, now, holds.get(now.unit().number()));
                 units.put(review < now.state().due() ? now.due(review) : now);
                 if (unit.state().open() == null) {
                     markRestart(now.state().open(), planner);

@@ -50,10 +50,9 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
     private static final long EXPEDITED_TURN_MINUTES = Duration.ofHours(1).toMinutes();
 
     void run() {
-        Map<Integer, Obstacle> held =
-                in.policy().hasAutoGate() && !units.numbers().isEmpty()
-                        ? in.state().restraints().held(units.numbers()).get()
-                        : Map.of();
+        Map<Integer, Obstacle> held = !units.numbers().isEmpty()
+                ? in.state().restraints().held(units.numbers()).get()
+                : Map.of();
         MarkChanges changed = new MarkChanges(in, units);
         for (UnitSnapshot unit : units.snapshots()) {
             Obstacle obstacle = held.isEmpty() ? null : held.get(unit.unit().number());
@@ -71,7 +70,7 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
                     // A stopped Cluster service means nothing on a machine that has no cluster.
                     now = now.ended(MarkEnd.NO_CLUSTER);
                 }
-                now = in.policy().hasAutoGate() ? missed(unit, node, obstacle, lapsed(node, now)) : now;
+                now = missed(unit, node, obstacle, lapsed(node, now));
                 changed.put(
                         node,
                         CumulativeChoice.withoutLapsed(
@@ -264,9 +263,6 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
     ///
     /// @param found the obstacles of this round, before they are stored
     void noteNewTrouble(Map<Integer, @Nullable Obstacle> found) {
-        if (!in.policy().hasAutoGate()) {
-            return;
-        }
         List<Integer> stuck = found.keySet().stream()
                 .filter(unit -> isStuck(found.get(unit)) && !goesAhead(unit))
                 .sorted()

@@ -197,7 +197,7 @@ final class OtherTrial {
         if (isProven()) {
             int soak = Math.max(
                     FIRST_SOAK_MINUTES_MIN,
-                    lastPilotRing < 0 ? 0 : policy.rings().get(lastPilotRing).soakMinutes());
+                    lastPilotRing < 0 ? 0 : policy.rings().get(lastPilotRing).soak());
             long soaked = summary.proven + Expedite.shortened(soak, expedite);
             return skipsRings || soaked <= minute ? null : soaking(soaked);
         }
@@ -238,7 +238,7 @@ final class OtherTrial {
 
     private int soak(Stage earlier, Stage later) {
         Policy.Ring ring = policy.rings().get(earlier.ring);
-        return earlier.ring < later.ring ? ring.soakMinutes() : Objects.requireNonNullElse(ring.batchSoakMinutes(), 0);
+        return earlier.ring < later.ring ? ring.soak() : Objects.requireNonNullElse(ring.batchSoakMinutes(), 0);
     }
 
     private Closed soaking(long until) {

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Finds the traits (see [Clearance]) whose machines wait for a pilot, under the automatic gate. Rings there pass by
+/// Finds the traits (see [Clearance]) whose machines wait for a pilot. Rings pass by
 /// pilots that have failed or missed their window, so this is what keeps an untried update from a role.
 ///
 /// 1. A trait has soaked once a healthy machine has had the update for the pilots' soak. For a role, a machine of any
@@ -71,8 +71,8 @@ record PilotWaits(
                 }
                 if (hasSoaked(source, trait, since)) {
                     newlySoaked.merge(trait, since, Math::min);
-                } else if (since + reader.pilotSoak(source) > reader.minute()) {
-                    review = Math.min(review, since + reader.pilotSoak(source));
+                } else if (reader.pilotSoakEnds(source, since) > reader.minute()) {
+                    review = Math.min(review, reader.pilotSoakEnds(source, since));
                 }
             }
         }
@@ -105,7 +105,9 @@ record PilotWaits(
                 null,
                 false,
                 Map.of(),
-                Map.of());
+                Map.of(),
+                null,
+                false);
     }
 
     /// Returns the stand-ins that it has removed from `ahead`. One that no machine can replace stays there.
@@ -133,13 +135,34 @@ record PilotWaits(
     }
 
     private boolean hasSoaked(Rollout rollout, String trait, long since) {
-        long ends = since + reader.pilotSoak(rollout);
         return rollout.clearance().soaked().containsKey(trait)
-                || (upToDate
-                        && ends <= reader.minute()
-                        && !counts.of(rollout).awaitsGuests()
-                        && new HealthGate(reader.in()).admitsMore(rollout, ends)
-                        && reader.hasSeenAll(rollout));
+                || (since < Minutes.NEVER && isHealthyAt(rollout, reader.pilotSoakEnds(rollout, since)));
+    }
+
+    /// Whether a soak has ended, and everything is known that could show harm in it.
+    boolean isHealthyAt(Rollout rollout, long soakEnds) {
+        return upToDate
+                && soakEnds <= reader.minute()
+                && !counts.of(rollout).awaitsGuests()
+                && new HealthGate(reader.in()).admitsMore(rollout, soakEnds)
+                && reader.hasSeenAll(rollout);
+    }
+
+    /// @param since when the first healthy machine of the rollout installed the update
+    record Trial(Rollout rollout, long since) {}
+
+    /// The installations that the machines with an awaited trait rely on.
+    List<Trial> trials(Rollout rollout, String trait) {
+        Stream<Trial> all = awaitsOtherProducts(rollout, trait)
+                ? approved.stream()
+                        .flatMap(other -> pilotedUpdates(other).map(kb -> new Trial(other, healthySince(other, kb))))
+                : Stream.empty();
+        return Stream.concat(
+                        all,
+                        sources(rollout, trait, month).stream()
+                                .map(source -> new Trial(source, healthySince(source, trait))))
+                .filter(trial -> trial.since() < Minutes.NEVER)
+                .toList();
     }
 
     private Optional<Clearance.Awaited> awaited(
@@ -217,7 +240,7 @@ record PilotWaits(
                 && progress.ring(ring).done() > 0
                 && progress.first(ring).done() == 0
                 && soaked.keySet().stream().noneMatch(trait -> reader.isUpdate(rollout, trait))
-                && counts.of(rollout).lastInstalled(ring) + reader.pilotSoak(rollout) > reader.minute();
+                && reader.pilotSoakEnds(rollout, counts.of(rollout).lastInstalled(ring)) > reader.minute();
     }
 
     private void appoint(Rollout rollout, String trait, Set<Integer> ahead) {

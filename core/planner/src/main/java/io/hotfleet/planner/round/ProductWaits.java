@@ -95,7 +95,7 @@ final class ProductWaits {
         RolloutCount count = counts.of(rollout);
         long soaked = count.lastInstalled(ring)
                 + Expedite.shortened(
-                        policy.rings().get(ring).soakMinutes(), rollout.rings().expedite());
+                        policy.rings().get(ring).soak(), rollout.rings().expedite());
         int current = rollout.rings().open() - 1;
         boolean getsThere = current >= ring
                 || rollout.rings().soakEnds(policy) < Minutes.NEVER

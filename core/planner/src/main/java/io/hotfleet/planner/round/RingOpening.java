@@ -38,7 +38,7 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
         BatchCount batches = counts.of(rollout).batches();
         Rollout now = rollout.with(rollout.rings().following(progress, in.policy(), in.minute()));
         while (true) {
-            boolean hasSoaked = mayOpenMore(now, now.rings().soakEnds(in.policy()));
+            boolean hasSoaked = mayOpenMore(now, reader.ringSoakEnds(now));
             if (!hasSoaked && !mayPass(now)) {
                 break;
             }

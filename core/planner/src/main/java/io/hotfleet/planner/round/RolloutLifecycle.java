@@ -170,11 +170,10 @@ final class RolloutLifecycle {
 
     /// Harm that is reported late still has to hold the month's other products.
     private boolean hasOpenCounterpart(Rollout rollout) {
-        return in.policy().hasAutoGate()
-                && rollouts.all().stream()
-                        .anyMatch(other -> !other.state().ended()
-                                && other.key().month().equals(rollout.key().month())
-                                && !other.key().product().equals(rollout.key().product()));
+        return rollouts.all().stream()
+                .anyMatch(other -> !other.state().ended()
+                        && other.key().month().equals(rollout.key().month())
+                        && !other.key().product().equals(rollout.key().product()));
     }
 
     /// Whether it brought a baseline that machines catch up with a later month: the newest, or one that is still open.

@@ -129,7 +129,7 @@ record ScopedTurns(RingOpening rings, Rollout rollout) {
         for (Map.Entry<Integer, Long> last : earlier.lastInstalledByRing.entrySet()) {
             Policy.Ring ring = rings.in().policy().rings().get(last.getKey());
             int soak = last.getKey() < machine.ring()
-                    ? ring.soakMinutes()
+                    ? ring.soak()
                     : Objects.requireNonNullElse(ring.batchSoakMinutes(), 0);
             start = Math.max(start, last.getValue() + Math.min(soak, soakMax));
         }

@@ -284,7 +284,6 @@ final class UpdatePilots {
                     }
                 }
                 if (now == RingUnit.Takes.CUMULATIVE_UNTIL_BASELINE
-                        && in.policy().hasAutoGate()
                         && unit.unit().hasMonthlyWindow()
                         && unit.unit().ring() > perRoleRing) {
                     // It would stay a pilot, and its late window would cost the later rings every following month.

@@ -43,6 +43,11 @@ public record LiveSelector(UpdateSelector selector) {
         boolean hotpatches = definition.strategy().hotpatches();
         Obstacle doubt = hotpatches ? entitlementDoubt(node, member, minute) : null;
         List<Gate> gates = selector.gates(node, minute);
+        if (doubt != null
+                && doubt.code() == WaitCode.ELIGIBILITY_UNKNOWN
+                && (SourceEvidence.provesEligibility(node) || SourceEvidence.deniesHotpatch(node, minute))) {
+            doubt = null;
+        }
         if (doubt != null && node.memory().deniesVbs()) {
             // The machine itself has reported a gate that fails.
             gates = List.of(Gate.VBS_NOT_RUNNING);

@@ -12,6 +12,7 @@ import io.hotfleet.domain.track.MonthlyUpdate.Hotpatch;
 import io.hotfleet.domain.track.MonthlyUpdate.Nothing;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.domain.track.Track;
+import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.entitlement.Entitlements;
 import io.hotfleet.planner.entitlement.Gate;
 import io.hotfleet.planner.machine.ComponentPatches;
@@ -128,12 +129,26 @@ public record UpdateSelector(
         return first;
     }
 
-    /// What licensing-service says; and a live machine that tells that its VBS does not run cannot hotpatch, whatever
-    /// was true when it was asked.
+    /// What licensing-service says, unless the machine knows better: its VBS does not run, or its update source has
+    /// given [SourceEvidence].
     List<Gate> gates(Node node, long minute) {
         List<Gate> gates = entitlements.gates(node.machine(), minute);
-        boolean told = plan.definition().live() && node.memory().deniesVbs();
-        return gates.isEmpty() && told ? List.of(Gate.VBS_NOT_RUNNING) : gates;
+        if (SourceEvidence.provesEligibility(node) && isEligibilityUnknown(node, minute)) {
+            gates = List.of();
+        }
+        if (!plan.definition().live()) {
+            return gates;
+        }
+        if (gates.isEmpty() && node.memory().deniesVbs()) {
+            return List.of(Gate.VBS_NOT_RUNNING);
+        }
+        boolean mayBeEligible = gates.isEmpty() || isEligibilityUnknown(node, minute);
+        return mayBeEligible && SourceEvidence.deniesHotpatch(node, minute) ? List.of(Gate.UPDATE_SOURCE) : gates;
+    }
+
+    private boolean isEligibilityUnknown(Node node, long minute) {
+        Entitlement entitlement = entitlements.latest(node.machine(), minute);
+        return entitlement != null && entitlement.unknown();
     }
 
     /// When something of the product next appears, or opens for the ring; NEVER if that is not known.

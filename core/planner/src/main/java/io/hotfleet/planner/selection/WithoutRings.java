@@ -1,5 +1,6 @@
 package io.hotfleet.planner.selection;
 
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.RingGate;
 import io.hotfleet.planner.ring.RolloutGates;
@@ -23,6 +24,11 @@ public record WithoutRings(RingGate gates, boolean resumed) implements RingGate 
                                 .isPresent()
                 ? offer.appears()
                 : gates.opens(offer, 0);
+    }
+
+    @Override
+    public int clusterSoak(Policy policy, int unit, boolean restart, long minute) {
+        return gates.clusterSoak(policy, unit, restart, minute);
     }
 
     @Override

@@ -323,7 +323,9 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
                 Set.copyOf(unseen),
                 Set.copyOf(state.liveness().neverSeen(unseen).get()),
                 elsewhere.getAsInt(),
-                in.patience().grace());
+                in.patience().grace(),
+                in.policy().installer() == Policy.Installer.EXTERNAL
+                        && !state.liveness().hasReports());
     }
 
     private boolean runsBeyondLimits(Rollout rollout) {
@@ -336,12 +338,7 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
                         .filter(counts -> new HarmLimits(in.policy(), rollout, in.minute())
                                         .exceeded(counts)
                                         .isPresent()
-                                || counts.breach(
-                                                in.policy().failureGate(),
-                                                in.policy()::ringName,
-                                                rollout.accepted(),
-                                                0,
-                                                0)
+                                || counts.breach(in.policy(), rollout.accepted(), 0, 0)
                                         .isPresent())
                         .isPresent();
     }

@@ -48,6 +48,8 @@ import java.util.stream.Stream;
 /// @param units those that ask and those of their related machines
 /// @param silent numbers of machines that give no sign of life
 /// @param slotsElsewhere of other units than those that ask
+/// @param unobserved whether another tool installs, and no machine reports. A soak can then show nothing, so only what
+///     the policy states makes a machine wait for one
 record SlotRules(
         FleetModel known,
         Map<Integer, UnitSnapshot> units,
@@ -56,7 +58,8 @@ record SlotRules(
         Set<Integer> silent,
         Set<Integer> neverSeen,
         int slotsElsewhere,
-        long graceMinutes) {
+        long graceMinutes,
+        boolean unobserved) {
 
     /// Why the machine may not go down; empty if it may.
     ///
@@ -243,8 +246,12 @@ record SlotRules(
     }
 
     private Optional<Obstacle> soak(UnitSnapshot snapshot, long minute) {
-        long end = restartRules().soaked(snapshot);
-        return policy().clusterSoakMinutes() > 0 && end > minute
+        if (!snapshot.unit().cluster() || (unobserved && policy().clusterSoakMinutes() == null)) {
+            return Optional.empty();
+        }
+        int soak = rollouts.clusterSoak(policy(), snapshot.unit().number(), true, minute);
+        long end = snapshot.state().restedFrom() + soak;
+        return soak > 0 && end > minute
                 ? Optional.of(new Obstacle(
                         WaitCode.CLUSTER_SOAK,
                         WaitText.CLUSTER_SOAK_UNTIL.of(snapshot.unit().name(), Minutes.instant(end))))
@@ -260,7 +267,8 @@ record SlotRules(
             // Rings and approvals do not delay a removal.
             return Optional.empty();
         }
-        int ring = snapshot.unit().ring();
+        int ring =
+                unobserved && policy().hasDefaultRings() ? 0 : snapshot.unit().ring();
         Offer newest = known.plan().offers(member.product()).reversed().stream()
                 .filter(offer -> offer instanceof Offer.Regular && offer.appears() <= minute)
                 .findFirst()
@@ -333,7 +341,7 @@ record SlotRules(
         return reasons.harm(unit, member, update, minute)
                 .or(() -> restraints.slot(unit.unit()).isPresent()
                         ? Optional.empty()
-                        : reasons.groupSoak(member, update, minute));
+                        : reasons.groupSoak(unit.unit(), member, update, minute));
     }
 
     /// Another installer would install the update although an operator has kept it from the machine.
@@ -353,7 +361,8 @@ record SlotRules(
 
     /// A failure of an unknown release belongs to no rollout, and would pass the failure gate.
     private boolean judgesMonths() {
-        return policy().needsApproval()
+        return !unobserved
+                || policy().needsApproval()
                 || policy().holdsKnownIssues()
                 || policy().holds()
                 || policy().failureGate() != null;

@@ -55,6 +55,9 @@ public interface StateReader {
         /// Those of some machines that have sent no heartbeat and no report since they were registered. They are
         /// silent, but are never found to be down.
         Supplier<List<Integer>> neverSeen(List<Integer> machines);
+
+        /// Whether any machine of the fleet has ever sent a report.
+        boolean hasReports();
     }
 
     interface BacklogReader {

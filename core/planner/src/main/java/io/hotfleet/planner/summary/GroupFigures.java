@@ -37,7 +37,7 @@ final class GroupFigures {
         if (fleet.plan().definition().live()) {
             Map<String, GroupLog> logs = source.groupLogs(
                     groups.stream().map(Dependencies.Group::name).toList());
-            // Only related machines are logged, and a role relates controllers only under `failureGate: auto`.
+            // Only related machines are logged, and a role relates no controllers under `coordination: none`.
             return groups.stream()
                     .filter(group ->
                             group.machines().stream().allMatch(fleet.topology().dependencies()::hasMachine))

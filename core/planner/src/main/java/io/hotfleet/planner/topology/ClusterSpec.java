@@ -60,12 +60,15 @@ public record ClusterSpec(
         return roles.stream().map(role -> role.type() + ":" + role.count()).toArray(String[]::new);
     }
 
-    /// none, disk or file-share
+    /// A witness without a host is taken to be out of the fleet's reach, as a cloud witness is.
     String witnessKind() {
         if (!witness) {
             return StatedCluster.NO_WITNESS;
         }
-        return diskWitness ? "disk" : "file-share";
+        if (diskWitness) {
+            return "disk";
+        }
+        return witnessHost == null ? "cloud" : StatedCluster.FILE_SHARE;
     }
 
     public ClusterLayout layout(int resyncMinutes) {

@@ -40,7 +40,13 @@ public final class DeclaredTopology {
         for (int unit = 1; unit <= clusters.size(); unit++) {
             ClusterLayout cluster = clusters.get(unit - 1);
             builder.cluster(unit, cluster.name(), cluster.nodes().toArray(String[]::new), new String[0]);
-            builder.quorum(unit, cluster.name(), cluster.nodes(), cluster.quorum(), cluster.witnessHost());
+            builder.quorum(
+                    unit,
+                    cluster.name(),
+                    cluster.nodes(),
+                    cluster.quorum(),
+                    cluster.witnessHost(),
+                    /* witnessUnknown= */ false);
         }
         groups.forEach(builder::group);
         return builder.build(0, policy, 0);

@@ -44,7 +44,8 @@ final class DependencyResolver {
             String name,
             List<String> nodes,
             Quorum quorum,
-            @Nullable String witnessHost) {}
+            @Nullable String witnessHost,
+            boolean witnessUnknown) {}
 
     DependencyResolver(
             MachineIndex machines,
@@ -81,7 +82,7 @@ final class DependencyResolver {
 
     Dependencies resolve(ServiceMap map, HostedMachines hosts, ControllerServices controllers) {
         builder.controllerDomains(controllers.domains());
-        if (policy.hasAutoGate() && policy.coordinated()) {
+        if (policy.coordinated()) {
             builder.controllers(controllers.withRole(), controllers.standingAlone());
         }
         claimants
@@ -156,6 +157,9 @@ final class DependencyResolver {
                 server = other;
                 builder.witnessCluster(cluster.unit(), server);
             }
+        }
+        if (cluster.witnessUnknown()) {
+            builder.unknownWitness(cluster.unit());
         }
         witnessHosts.forEach(host -> builder.witness(cluster.name(), cluster.unit(), nodes, host));
         if (cluster.nodes().size() > 1) {

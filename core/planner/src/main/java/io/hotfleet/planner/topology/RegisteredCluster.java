@@ -25,7 +25,31 @@ public record RegisteredCluster(
         @Nullable MaintenanceWindow window,
         List<String> nodes,
         @Nullable String witnessHost,
+        WitnessSource witnessSource,
         ClusterState state) {
+    /// Whether the witness may be on a machine that restarts together with a node.
+    public static boolean isUnknown(String witness, @Nullable String host, WitnessSource source) {
+        boolean lacksPlace = witness.equals(StatedCluster.UNKNOWN_WITNESS)
+                || (witness.equals(StatedCluster.FILE_SHARE) && host == null);
+        return lacksPlace && source != WitnessSource.ASSUMED;
+    }
+
+    public boolean hasUnknownWitness() {
+        return isUnknown(witness, witnessHost, witnessSource);
+    }
+
+    /// In a simulated fleet, a cluster whose witness nobody has stated has none.
+    public RegisteredCluster simulated(long minute) {
+        String kind = witness.equals(StatedCluster.UNKNOWN_WITNESS) ? StatedCluster.NO_WITNESS : witness;
+        return hasUnknownWitness() ? withWitness(kind, null, WitnessSource.ASSUMED, mode(), minute) : this;
+    }
+
+    public RegisteredCluster withWitness(
+            String kind, @Nullable String host, WitnessSource source, Quorum.Mode mode, long minute) {
+        ClusterState now = state.configured(Witness.of(kind), state.quorum().voteless(), mode, minute);
+        return new RegisteredCluster(unit, name, kind, roles, window, nodes, host, source, now);
+    }
+
     public Quorum.Mode mode() {
         return state.quorum().mode();
     }
@@ -61,31 +85,28 @@ public record RegisteredCluster(
     }
 
     public RegisteredCluster with(List<String> nodes, ClusterState state) {
-        return new RegisteredCluster(unit, name, witness, roles, window, nodes, witnessHost, state);
+        return new RegisteredCluster(unit, name, witness, roles, window, nodes, witnessHost, witnessSource, state);
     }
 
     public RegisteredCluster with(@Nullable MaintenanceWindow window) {
-        return new RegisteredCluster(unit, name, witness, roles, window, nodes, witnessHost, state);
+        return new RegisteredCluster(unit, name, witness, roles, window, nodes, witnessHost, witnessSource, state);
     }
 
     /// Takes only the witness's host and the quorum's mode.
     public RegisteredCluster withQuorumOf(StatedCluster stated, long minute) {
-        String host = stated.host(witnessHost);
+        String host = stated.host(witness, witnessHost);
         Quorum.Mode mode = stated.mode(mode());
+        if (witnessSource == WitnessSource.REPORTED) {
+            // A user may know the machine behind a share's alias, and may ask for more caution than the report needs.
+            host = host == null ? witnessHost : host;
+            mode = new Quorum.Mode(mode.dynamic() && mode().dynamic(), mode.pool() || mode().pool());
+        }
         return Objects.equals(host, witnessHost) && mode.equals(mode())
                 ? this
-                : new RegisteredCluster(
-                        unit,
-                        name,
-                        witness,
-                        roles,
-                        window,
-                        nodes,
-                        host,
-                        state.configured(Witness.of(witness), state.quorum().voteless(), mode, minute));
+                : withWitness(witness, host, witnessSource, mode, minute);
     }
 
-    /// Takes everything but the nodes. Those that the request does not list keep their votes.
+    /// Takes everything but the nodes and a reported witness. Those that the request does not list keep their votes.
     public RegisteredCluster withSettingsOf(StatedCluster stated, long minute) {
         long voteless = state.quorum().voteless();
         if (stated.withoutVote() != null) {
@@ -95,8 +116,20 @@ public record RegisteredCluster(
             }
         }
         RegisteredCluster wanted = stated.registered(unit);
-        ClusterState now = state.configured(Witness.of(wanted.witness), voteless, mode(), minute);
-        return new RegisteredCluster(unit, name, wanted.witness, wanted.roles, wanted.window, nodes, witnessHost, now)
+        boolean keepsWitness =
+                stated.witness() == null || stated.witness().equals(witness) || witnessSource == WitnessSource.REPORTED;
+        String kind = keepsWitness ? witness : wanted.witness;
+        ClusterState now = state.configured(Witness.of(kind), voteless, mode(), minute);
+        return new RegisteredCluster(
+                        unit,
+                        name,
+                        kind,
+                        wanted.roles,
+                        wanted.window,
+                        nodes,
+                        witnessHost,
+                        keepsWitness ? witnessSource : WitnessSource.STATED,
+                        now)
                 .withQuorumOf(stated, minute);
     }
 

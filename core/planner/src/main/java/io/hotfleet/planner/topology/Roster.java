@@ -106,7 +106,8 @@ public final class Roster {
                     cluster.name(),
                     cluster.nodes(),
                     cluster.state().quorum(),
-                    cluster.witnessHost());
+                    cluster.witnessHost(),
+                    cluster.hasUnknownWitness());
         }
         groups.values().forEach(builder::group);
     }

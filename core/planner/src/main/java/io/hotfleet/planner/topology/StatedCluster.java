@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// What a request states about a cluster. The last four settings keep their stored values where they are null, so that
 /// a request that omits them does not erase them.
 ///
-/// @param witness none, disk, file-share or cloud
+/// @param witness none, disk, file-share or cloud; null or `unknown` if nobody has stated it
 /// @param witnessHost empty to remove it
 @NullMarked
 public record StatedCluster(
@@ -24,6 +24,8 @@ public record StatedCluster(
         @Nullable String witnessHost,
         @Nullable Boolean storageSpacesDirect,
         @Nullable Boolean dynamicQuorum) {
+    public static final String UNKNOWN_WITNESS = "unknown";
+    public static final String FILE_SHARE = "file-share";
     static final String NO_WITNESS = "none";
 
     public static StatedCluster of(ClusterSpec spec) {
@@ -41,12 +43,12 @@ public record StatedCluster(
 
     /// Whether a machine hosts this kind of witness.
     public static boolean isHosted(@Nullable String witness) {
-        return "file-share".equals(witness) || "disk".equals(witness);
+        return FILE_SHARE.equals(witness) || "disk".equals(witness);
     }
 
     /// As a new cluster, all of whose nodes are up.
     public RegisteredCluster registered(int unit) {
-        String kind = Objects.requireNonNullElse(witness, NO_WITNESS);
+        String kind = Objects.requireNonNullElse(witness, UNKNOWN_WITNESS);
         List<String> voteless = Objects.requireNonNullElse(withoutVote, List.of());
         ClusterSpec spec = new ClusterSpec(
                 name,
@@ -59,13 +61,14 @@ public record StatedCluster(
                 mode(Quorum.Mode.DEFAULT),
                 kind.equals("disk"));
         List<String> roles = List.of(spec.typesAndCounts());
-        return new RegisteredCluster(unit, name, kind, roles, window, nodes, host(null), spec.initialState());
+        return new RegisteredCluster(
+                unit, name, kind, roles, window, nodes, host(kind, null), WitnessSource.STATED, spec.initialState());
     }
 
     @Nullable
-    String host(@Nullable String stored) {
+    String host(String kind, @Nullable String stored) {
         String host = witnessHost == null ? stored : witnessHost;
-        return "".equals(host) || !isHosted(witness) ? null : host;
+        return "".equals(host) || !isHosted(kind) ? null : host;
     }
 
     Quorum.Mode mode(Quorum.Mode stored) {

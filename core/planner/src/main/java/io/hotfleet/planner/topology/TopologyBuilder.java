@@ -227,14 +227,16 @@ public final class TopologyBuilder {
 
     /// @param votes only its settings count, and not which nodes are up
     /// @param witnessHost null if it is unknown; it need not be registered
-    public void quorum(int unit, String cluster, List<String> nodes, Quorum votes, String witnessHost) {
+    public void quorum(
+            int unit, String cluster, List<String> nodes, Quorum votes, String witnessHost, boolean witnessUnknown) {
         Quorum allUp = Quorum.of(nodes.size(), votes.witness(), votes.voteless(), votes.mode());
         clusters.add(new DependencyResolver.ListedCluster(
                 unit,
                 cluster,
                 nodes.stream().sorted().toList(),
                 quorums.computeIfAbsent(allUp, same -> same),
-                witnessHost));
+                witnessHost,
+                witnessUnknown));
     }
 
     /// Its machines need not be registered.

@@ -3,6 +3,7 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.restart.FleetHold;
 import java.time.Duration;
 import java.util.List;
@@ -127,7 +128,7 @@ class BatchesAndOrderTest extends FleetStory {
         notEligible("app-1");
         settle();
         finish("sql-1");
-        crash("sql-1");
+        restart("sql-1", RestartCause.POWER_LOSS);
 
         assertThat(work()).isEmpty();
         assertThat(status(FEBRUARY)).isEqualTo("HELD UNHEALTHY_PEER");
@@ -268,7 +269,7 @@ class BatchesAndOrderTest extends FleetStory {
         servers("erp", 1);
         work();
 
-        crash("web-1");
+        restart("web-1", RestartCause.POWER_LOSS);
         settle(SOAK);
 
         assertThat(open()).containsExactly("erp-1 " + HOTPATCH);

@@ -73,7 +73,7 @@ class ChangePreviewTest extends FleetStory {
 
     @Test
     void lostGateIsListedEvenWithoutTimeToPlan() {
-        create(AUTO);
+        create(GATE);
         servers("s", 2);
 
         ChangePreview preview = ChangeTrial.of(fleet, fleet.context(), edit()).preview(() -> true);
@@ -81,7 +81,7 @@ class ChangePreviewTest extends FleetStory {
         assertThat(preview.planned()).isFalse();
         assertThat(preview).isEqualTo(ChangeTrial.unplanned(fleet, fleet.context(), edit()));
         assertThat(words(preview.risks()))
-                .containsExactly("Removes a protection: Failure limit: none instead of automatic");
+                .containsExactly("Removes a protection: Failure limit: automatic instead of 0");
         assertThat(fleet.context().policy().failureGate()).isNotNull();
     }
 

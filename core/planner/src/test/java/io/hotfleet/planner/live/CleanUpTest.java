@@ -125,7 +125,7 @@ class CleanUpTest extends FleetStory {
         fleet.remove(number("test-1"));
         settle(SOAK);
         assertThat(work()).isEmpty();
-        assertThat(status(FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");
+        assertThat(status(FEBRUARY)).isEqualTo("STOPPED");
 
         steer(FEBRUARY).resume();
         assertThat(work()).hasSize(2);

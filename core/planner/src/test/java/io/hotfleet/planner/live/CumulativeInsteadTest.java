@@ -251,17 +251,6 @@ class CumulativeInsteadTest extends FleetStory {
     }
 
     @Test
-    void pilotsWhoseHotpatchIsMissingDelayNoOtherProduct() {
-        releases.removeIf(release -> release.kb().equals(HOTPATCH));
-        release("2024-12-10", Release.Kind.HOTPATCH, "KB9000002");
-        create(GATE, TESTED);
-        servers("test", 1);
-        older("old", null);
-
-        assertThat(work()).containsExactly("old " + OLDER_UPDATE + " restart");
-    }
-
-    @Test
     void anotherToolGetsNoSlotWithWhichItWouldInstallTheUndoneHotpatch() {
         create();
         servers("s", 1);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.domain.calendar.Cadence;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
@@ -82,6 +84,9 @@ abstract class FleetStory {
     static final Remark REMARK = new Remark("operator", null);
     static final Duration MINUTES = Duration.ofMinutes(2);
     static final Duration SOAK = Duration.ofMinutes(125);
+    private static final String PLAIN = """
+            'rings': [{'name': 'all', 'sharePercent': 100}], 'clusterSoakMinutes': 0, 'whenLate': 'wait',
+            'healthFindings': 'warn', 'otherUpdates': 'report'""";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     final Set<String> silent = new HashSet<>();
@@ -171,26 +176,28 @@ abstract class FleetStory {
 
     /// @param settings of the policy, as JSON with single quotes
     void create(String... settings) {
+        create(policy(settings));
+    }
+
+    void create(Policy policy) {
         fleet = new InMemoryLiveFleet(
                 "story",
                 new FleetDefinition(
-                        strategy,
-                        null,
-                        null,
-                        null,
-                        policy(settings),
-                        null,
-                        null,
-                        clock,
-                        heartbeatSeconds,
-                        rebootTimeoutSeconds),
+                        strategy, null, null, null, policy, null, null, clock, heartbeatSeconds, rebootTimeoutSeconds),
                 Catalogue.of(releases),
                 now);
     }
 
+    /// A story is about one rule, so what it omits is the plainest setting, and not the default: one ring and no soaks.
     static Policy policy(String... settings) {
+        ObjectNode policy = json(PLAIN).setAll(json(settings));
+        policy.path("rings").forEach(ring -> ((ObjectNode) ring).putIfAbsent("soakMinutes", IntNode.valueOf(0)));
+        return JSON.convertValue(policy, Policy.class);
+    }
+
+    private static ObjectNode json(String... settings) {
         try {
-            return JSON.readValue("{" + String.join(", ", settings).replace('\'', '"') + "}", Policy.class);
+            return JSON.readValue("{" + String.join(", ", settings).replace('\'', '"') + "}", ObjectNode.class);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(e);
         }

@@ -219,22 +219,6 @@ class FreezeTest extends FleetStory {
     }
 
     @Test
-    void aPilotThatIsDownStallsAPassingExpediteVisiblyUnderAStrictGate() {
-        frozen(RINGS, GATE);
-        servers("s", 6);
-        settle();
-        notEligible(ring(0).getFirst());
-        switchOff(ring(0).getLast());
-
-        steer(FEBRUARY).expedite(new Urgency(30, 0, true));
-        assertThat(work()).containsExactly(ring(0).get(1) + " " + HOTPATCH);
-        settle(Duration.ofHours(1));
-
-        assertThat(status(FEBRUARY)).isEqualTo("HELD NODE_DOWN");
-        assertThat(Problems.of(fleet.context())).extracting(Problem::kind).contains(ProblemKind.STALLED);
-    }
-
-    @Test
     void aSparedRestartInAnUnfrozenRingIsListedAndGetsNoSlot() {
         create(RINGS);
         fleet.setPolicy(policy(RINGS)

@@ -27,23 +27,20 @@ class HarmTest extends FleetStory {
     }
 
     @Test
-    void withoutAGateOnlyPeersAndRelatedMachinesWait() {
+    void weakEvidenceInProductionHoldsOnlyRelatedMachines() {
         create();
-        cluster("hv", 2);
         group("dc", 2);
         servers("web", 1);
         settle();
-        finish("hv-1");
         finish("dc-1");
-
-        crash("hv-1");
         restart("dc-1", RestartCause.POWER_LOSS);
 
         assertThat(slot("dc-2", "agent")).isEqualTo("UNHEALTHY_PEER");
         assertThat(work()).containsExactly("web-1 " + HOTPATCH);
         assertThat(status(FEBRUARY)).isEqualTo("HELD UNHEALTHY_PEER");
-        steer(FEBRUARY).accept(List.of("hv-1"));
-        assertThat(work()).containsExactly("hv-2 " + HOTPATCH);
+
+        steer(FEBRUARY).accept(List.of("dc-1"));
+        assertThat(work()).containsExactly("dc-2 " + HOTPATCH);
     }
 
     @Test
@@ -75,28 +72,13 @@ class HarmTest extends FleetStory {
     }
 
     @Test
-    void theLastRingIsUndoneByTheThirdStopError() {
-        updateAllButOne(10, UNDO);
-        crash("web-1");
-        crash("web-2");
-        restart("web-4", RestartCause.POWER_LOSS);
-        settle();
-        assertThat(status(FEBRUARY)).isEqualTo("STOPPED");
-
-        crash("web-3");
-
-        assertThat(work()).hasSize(10).allMatch(command -> command.contains("uninstall"));
-        assertThat(status(FEBRUARY)).isEqualTo("UNDONE");
-    }
-
-    @Test
     void everydayCrashesDoNotHoldALargeFleet() {
         updateAllButOne(200);
-        names("web", 3).forEach(this::crash);
+        names("web", 3).forEach(name -> restart(name, RestartCause.POWER_LOSS));
         settle();
         assertThat(open()).hasSize(1);
 
-        crash("web-4");
+        restart("web-4", RestartCause.POWER_LOSS);
         settle();
 
         assertThat(status(FEBRUARY)).isEqualTo("HELD UNHEALTHY");
@@ -170,14 +152,6 @@ class HarmTest extends FleetStory {
     }
 
     @Test
-    void theNextRingOpensIfTheGateAllowsTheLoss() {
-        switchOff(soaking(RINGS, "'failureGate': {'number': 1}"));
-        settle(SOAK);
-
-        assertThat(open()).hasSize(2);
-    }
-
-    @Test
     void endingAPauseDoesNotAcceptWhatWasNeverShown() {
         String pilot = soaking(RINGS);
         steer(FEBRUARY).pause();
@@ -187,7 +161,7 @@ class HarmTest extends FleetStory {
         steer(FEBRUARY).resume();
         settle();
 
-        assertThat(status(FEBRUARY)).isEqualTo("HELD UNHEALTHY");
+        assertThat(status(FEBRUARY)).isEqualTo("STOPPED");
     }
 
     @Test
@@ -288,14 +262,14 @@ class HarmTest extends FleetStory {
     }
 
     @Test
-    void withoutAGateAPilotThatRollsBackHoldsTheRollout() {
+    void aPilotThatRollsBackStopsTheRollout() {
         String pilot = soaking(RINGS);
         assertThat(rollout(FEBRUARY).waiting().until()).isEqualTo(now.plus(Duration.ofHours(2)));
 
         report(pilot, Outcome.RESTARTED, BASELINE, "rolled-back");
         settle(Duration.ofDays(2));
 
-        assertThat(status(FEBRUARY)).isEqualTo("HELD UNHEALTHY");
+        assertThat(status(FEBRUARY)).isEqualTo("STOPPED");
         assertThat(open()).isEmpty();
     }
 
@@ -309,7 +283,7 @@ class HarmTest extends FleetStory {
         register("sql", List.of("sql-3"));
 
         assertThat(work()).isEmpty();
-        steer(FEBRUARY).accept(List.of("sql-1"));
+        steer(FEBRUARY).resume();
         assertThat(work()).containsExactly("sql-3 " + HOTPATCH);
     }
 
@@ -322,7 +296,7 @@ class HarmTest extends FleetStory {
         settle();
         steer(FEBRUARY).accept(List.of("web-1"));
         finish("sql-1");
-        crash("sql-1");
+        restart("sql-1", RestartCause.POWER_LOSS);
         settle();
 
         assertThat(status(FEBRUARY)).isEqualTo("HELD UNHEALTHY_PEER");

@@ -112,23 +112,6 @@ class KeptProtectionsTest extends FleetStory {
     }
 
     @Test
-    void withoutStandInsARoleThatHasLostItsPilotIsAProblem() {
-        create(GATE, PER_ROLE, OWN_WINDOWS);
-        roles = List.of("dc");
-        servers("dc", 3);
-        roles = List.of("web");
-        servers("web", 3);
-        work();
-        assertThat(Problems.of(fleet.context())).isEmpty();
-
-        ring(0).stream().filter(name -> name.startsWith("dc")).forEach(name -> fleet.remove(number(name)));
-        settle();
-
-        assertThat(ring(0)).hasSize(1);
-        assertThat(Problems.of(fleet.context())).extracting(Problem::key).containsExactly("POLICY//pilot");
-    }
-
-    @Test
     void aServerKeepsItsWindowInANewRingThatHasNone() {
         fiveServers(ONE_RING, BROAD_WINDOW);
         MaintenanceWindow saturday = windowOf("s-1");

@@ -49,7 +49,7 @@ class LateRingsTest extends FleetStory {
     }
 
     @Test
-    void byDefaultItWaits() {
+    void aStatedWaitKeepsTheNextRingClosed() {
         waves(2, 1, MONTHLY, AUTO, WAVES);
         begin();
         assertThat(at(APP_NIGHT)).isEmpty();
@@ -170,6 +170,7 @@ class LateRingsTest extends FleetStory {
     void evidenceWithinTheLimitsIsAwaitedUntilItIsAccepted() {
         waves(4, 1, MONTHLY, "'failureGate': {'number': 5}", WAVES, CONTINUE);
         begin();
+        settle(Duration.ofDays(2));
         crash("early-1");
         settle();
 

@@ -8,6 +8,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.action.Approvals;
 import io.hotfleet.planner.action.MonthSteering;
+import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
@@ -50,17 +51,19 @@ class MonthSteeringTest extends FleetStory {
     @Test
     void aPauseKeepsAStopAndAResumeListsWhatItAcceptsForEachProduct() {
         threeProducts(GATE);
+        Command started = command("old-1");
+        answer("old-1", NodeReport.Outcome.PROGRESS, "installing");
         finish("new-1");
         crash("new-1");
         settle();
 
         assertThat(decide(MonthAction.PAUSE)).contains(OLDER + " []", FEBRUARY + " MONTH_IS_HALTED");
-        answer("old-1", NodeReport.Outcome.FAILED, "0x80070643");
+        answer(started, NodeReport.Outcome.FAILED, "0x80070643", null);
         assertThat(work()).isEmpty();
 
         assertThat(decide(MonthAction.RESUME))
                 .contains(OLDER + " [the installation failed on old-1]")
-                .anyMatch(one -> one.startsWith(FEBRUARY + " [new-1 had a stop error"));
+                .anyMatch(one -> one.startsWith(FEBRUARY) && one.contains("new-1 had a stop error"));
         assertThat(decide(MonthAction.RESUME))
                 .contains(OLDER + " MONTH_NOTHING_TO_RESUME", FEBRUARY + " MONTH_NOTHING_TO_RESUME");
         assertThat(work()).contains("new-2 " + HOTPATCH, "old-2 " + OLDER_UPDATE + " restart");
@@ -70,6 +73,7 @@ class MonthSteeringTest extends FleetStory {
     void anUndoneRolloutNeverStartsAgainWithItsMonth() {
         threeProducts(GATE);
         steer(FEBRUARY).undo();
+        settle();
 
         assertThat(decide(MonthAction.RESUME)).contains(FEBRUARY + " MONTH_ENDED");
         work();

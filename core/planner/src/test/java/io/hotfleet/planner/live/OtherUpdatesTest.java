@@ -20,6 +20,7 @@ import io.hotfleet.planner.machine.OtherOffer;
 import io.hotfleet.planner.machine.OtherResult;
 import io.hotfleet.planner.machine.OtherResult.OtherOutcome;
 import io.hotfleet.planner.machine.RequestAction;
+import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.progress.WatchedMachines;
@@ -107,24 +108,31 @@ class OtherUpdatesTest extends FleetStory {
     }
 
     @Test
-    void aFirstMachineThatDoesNotComeBackDoesNotKeepTheBaselineFromTheOthers() {
+    void aFirstMachineThatDoesNotComeBackStopsTheRollout() {
         inJanuary();
         start(2, WITH_RESTART);
         slot("s-1", "agent");
         silent.add("s-1");
         settle(SOAK);
+        assertThat(status(JANUARY)).isEqualTo("STOPPED");
 
-        assertThat(command("s-2").kbs()).containsExactly(BASELINE);
+        steer(JANUARY).resume();
+        settle();
+
+        assertThat(command("s-2").kbs()).contains(BASELINE);
     }
 
     @Test
-    void afterThreeFailuresTheBaselineGoesOnAlone() {
+    void threeFailuresStopTheRolloutUntilTheyAreAccepted() {
         inJanuary();
         failing.add(NET);
         start(4, WITH_RESTART);
 
-        assertThat(work())
-                .containsExactly("s-1" + SHARED, "s-2" + SHARED, "s-3" + SHARED, "s-4 " + BASELINE + " restart");
+        assertThat(work()).containsExactly("s-1" + SHARED, "s-2" + SHARED, "s-3" + SHARED);
+        assertThat(status(JANUARY)).isEqualTo("STOPPED");
+
+        steer(JANUARY).resume();
+        assertThat(work()).containsExactly("s-4" + SHARED);
     }
 
     @Test
@@ -194,7 +202,7 @@ class OtherUpdatesTest extends FleetStory {
     void aCrashOfTheFirstMachineKeepsTheUpdateFromTheOthersUntilItIsAccepted() {
         start(3, INSTALL);
         work();
-        crash("s-1");
+        restart("s-1", RestartCause.POWER_LOSS);
         settle(SOAK);
 
         assertThat(open()).isEmpty();

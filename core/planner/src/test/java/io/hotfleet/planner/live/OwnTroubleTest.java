@@ -111,18 +111,6 @@ class OwnTroubleTest extends FleetStory {
     }
 
     @Test
-    void anOutageDoesNotExcuseAMachineThatStaysAway() {
-        tested(GATE);
-        work();
-        silent.addAll(all());
-        settle(SOAK);
-        silent.retainAll(List.of("test-1"));
-        settle();
-        settle(SOAK);
-        assertThat(status(FEBRUARY)).isEqualTo("STOPPED");
-    }
-
-    @Test
     void powerCutInTheServerRoom() {
         tested(GATE);
         work();

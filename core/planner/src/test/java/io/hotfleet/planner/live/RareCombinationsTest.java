@@ -219,7 +219,7 @@ class RareCombinationsTest extends FleetStory {
 
     @Test
     void aPilotThatIsDownWhenItsRestartIsWithdrawnCountsBeforeTheNextCommand() {
-        create(GATE, "'rings': [{'machines': ['pilot-*']}, {'sharePercent': 100}]");
+        create(GATE, "'rings': [{'machines': ['pilot-*'], 'soakMinutes': 60}, {'sharePercent': 100}]");
         servers("pilot", 1);
         window = MaintenanceWindow.parse("thursday 12:00 4 UTC");
         servers("web", 1);
@@ -228,7 +228,7 @@ class RareCombinationsTest extends FleetStory {
         settle();
         switchOff("pilot-1");
         settle();
-        assertThat(status(FEBRUARY)).isEqualTo("RUNNING WINDOW");
+        assertThat(status(FEBRUARY)).isEqualTo("RUNNING SOAK");
         issued.clear();
 
         // One round finds the request expired and the window of web-1 open.
@@ -292,7 +292,7 @@ class RareCombinationsTest extends FleetStory {
         // After a week, sql-1 is due the superseded hotpatch again.
         settle(Duration.ofDays(8));
         assertThat(status(FEBRUARY)).isEqualTo("FINISHED");
-        assertThat(obstacle("app-1")).isEqualTo("ORDER");
+        assertThat(obstacle("app-1")).isEqualTo("ORDER_FAILED");
 
         steer(FEBRUARY + "-" + FIX).skip(List.of("sql-1"));
 

@@ -103,14 +103,6 @@ class ReportedRolesTest extends FleetStory {
     }
 
     @Test
-    void onlyTheAutomaticGateInfersAGroup() {
-        controllers(2, GATE);
-        settle();
-
-        assertThat(open()).hasSize(2);
-    }
-
-    @Test
     void declaredGroupsOfTwoSitesStayIndependentButANewControllerJoinsBoth() {
         controllers(4, AUTO);
         fleet.register(new MachineGroup("a", MachineGroup.Kind.GENERAL, List.of("dc-1", "dc-2")));
@@ -216,15 +208,6 @@ class ReportedRolesTest extends FleetStory {
         workWithout(Duration.ofHours(3), name -> {}, "web-1", "web-2");
 
         assertThat(node("web-3").kb()).isEqualTo(HOTPATCH);
-    }
-
-    @Test
-    void withoutTheAutomaticGateAGroupDoesNotSoak() {
-        create(GATE, GROUP_SOAK);
-        group("web", 2);
-        settle();
-
-        assertThat(open()).hasSize(2);
     }
 
     private void controllers(int count, String... settings) {

@@ -43,9 +43,6 @@ record RestartCase(Layout layout, Map<String, State> states, String asking, Stri
             TWO_OF_THREE               | third DOWN, partner DOWN         | third | permitted
             TWO_OF_THREE               | partner HOLDS_SLOT, third DOWN   | third | partner holds a restart slot
             CONTROLLERS                | partner OUTSIDE_CLUSTER          | guest | permitted
-            CONTROLLERS_WITHOUT_GATE   | partner RESTARTING               | guest | permitted
-            CONTROLLERS_WITHOUT_GATE   | partner RESTARTING               | host  | partner has not completed
-            CONTROLLERS_WITHOUT_GATE   | other-host RESTARTING            | guest | host of partner
             """;
 
     static List<RestartCase> all() {

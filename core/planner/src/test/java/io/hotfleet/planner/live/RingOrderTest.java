@@ -124,6 +124,8 @@ class RingOrderTest extends FleetStory {
 
         assertThat(status(FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");
         assertThat(open()).containsExactly("tester-1 " + HOTPATCH);
+        work();
+        steer(FEBRUARY).resume();
         assertThat(work()).contains("old-1 " + OLDER_UPDATE + " restart");
     }
 

@@ -2,7 +2,6 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.restart.FleetHold;
 import java.time.Duration;
@@ -135,24 +134,5 @@ class RingsPassHoldsTest extends FleetStory {
 
     private List<String> afterSoaks() {
         return Stream.generate(this::afterSoak).limit(5).flatMap(List::stream).toList();
-    }
-
-    @Test
-    void anotherProductYieldsOnceToARelatedPilotWhoseHoldEnds() {
-        create(GATE, "'rings': [{'name': 'test', 'machines': ['test-*']}, {'name': 'broad', 'sharePercent': 100}]");
-        servers("test", 1);
-        notEligible("test-1");
-        older("old", null);
-        fleet.register(new MachineGroup("pair", MachineGroup.Kind.GENERAL, List.of("test-1", "old")));
-        hold("test-1");
-        settle();
-        assertThat(open()).containsExactly("old " + OLDER_UPDATE + " restart");
-
-        fleet.lift("freeze");
-        settle();
-        settle();
-
-        assertThat(issued).hasSize(1);
-        assertThat(open()).isEmpty();
     }
 }

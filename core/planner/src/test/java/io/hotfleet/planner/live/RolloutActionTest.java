@@ -15,8 +15,10 @@ import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Audience;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.OfferedAction;
+import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.progress.RolloutActions;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -72,14 +74,16 @@ class RolloutActionTest extends FleetStory {
 
     @Test
     void rolloutThatIsHeldBySuspicionCanBeResumed() {
+        inJanuary();
         create(
                 "'rings': [{'name': 'test', 'machines': ['test-*'], 'soakMinutes': 120}, {'name': 'broad', 'sharePercent': 100}]");
         servers("test", 1);
         servers("s", 2);
+        settle();
+        finish("test-1");
+        fleet.block(BASELINE, new Blocks.Block("operator", "bad"));
+        settle(Duration.ofDays(28));
         work();
-        crash("test-1");
-        settle(SOAK);
-        fleet.remove(number("test-1"));
         settle(SOAK);
 
         assertThat(status(FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");

@@ -87,6 +87,7 @@ class SlowGuestsTest extends HostStory {
         assertThat(open()).containsExactly(GUEST);
 
         pass(30);
+        resumeAfterTheLoss();
         assertThat(open()).contains(FIRST_HOST);
     }
 
@@ -97,6 +98,7 @@ class SlowGuestsTest extends HostStory {
         pass(100);
         silent.add("app-1");
         pass(60);
+        resumeAfterTheLoss();
 
         assertThat(open()).contains(FIRST_HOST);
     }
@@ -133,7 +135,15 @@ class SlowGuestsTest extends HostStory {
         assertThat(Problems.of(fleet.context())).isEmpty();
 
         pass(30);
+        resumeAfterTheLoss();
         assertThat(obstacle("web-1")).isEqualTo("NODE_DOWN");
+    }
+
+    /// A machine that does not come back from its update stops the rollout.
+    private void resumeAfterTheLoss() {
+        assertThat(status(JANUARY)).isEqualTo("STOPPED");
+        steer(JANUARY).resume();
+        settle();
     }
 
     private void begin() {

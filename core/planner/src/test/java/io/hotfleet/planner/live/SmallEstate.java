@@ -85,9 +85,7 @@ final class SmallEstate extends HostStory {
         /// The same with `allowOutages` for the group.
         ALLOWED_OUTAGE,
         /// [#SERVICE_ON_ONE_HOST] without a guest on any other host.
-        SERVICE_ON_THE_ONLY_HOST,
-        /// [#CONTROLLERS] without `failureGate: auto`.
-        CONTROLLERS_WITHOUT_GATE;
+        SERVICE_ON_THE_ONLY_HOST;
 
         /// Whether the guest's restart would stop a service although everything else is up.
         boolean lacksSpare() {
@@ -184,7 +182,6 @@ final class SmallEstate extends HostStory {
     private void register() {
         heartbeatSeconds = layout == Layout.GROUP_WITHOUT_HEARTBEATS ? null : heartbeatSeconds;
         switch (layout) {
-            case CONTROLLERS, TWO_DOMAINS -> create(AUTO);
             case PARTNER_COMES_FIRST -> create("'order': [{'first': ['partner'], 'then': ['guest']}]");
             case PARTNER_COMES_LATER -> create("'order': [{'first': ['guest'], 'then': ['partner']}]");
             case ALLOWED_OUTAGE -> create("'allowOutages': ['web']");
@@ -222,7 +219,7 @@ final class SmallEstate extends HostStory {
             case FARM -> limit(new LimitsBody(2, null, null), GUEST, PARTNER, THIRD);
             case TWO_OF_THREE -> limit(new LimitsBody(2, 2, null), GUEST, PARTNER, THIRD);
             case PROPOSED_PAIR -> limit(new LimitsBody("50%", null, true), GUEST, PARTNER);
-            case CONTROLLERS, CONTROLLERS_WITHOUT_GATE -> {
+            case CONTROLLERS -> {
                 roles = List.of("domain-controller");
                 add(null, GUEST, PARTNER, THIRD);
             }

@@ -257,7 +257,7 @@ class StopMeansStopTest extends HostStory {
         assertThat(step("web-2", DOWNLOAD)).isEqualTo("GRANTED");
 
         fleet.entitle(number("web-2"), new Entitlement(0, Minutes.of(now), true, List.of()));
-        crash("web-1");
+        restart("web-1", RestartCause.POWER_LOSS);
         settle();
 
         assertThat(step("web-2", APPLY)).isEqualTo(WITHDRAWN + "UNHEALTHY_PEER");

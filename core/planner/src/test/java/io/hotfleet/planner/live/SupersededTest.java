@@ -3,6 +3,8 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
@@ -74,6 +76,37 @@ class SupersededTest extends FleetStory {
                 .isTrue();
         settle(SOAK);
         assertThat(open()).containsExactly("web-1 " + HOTPATCH);
+    }
+
+    @Test
+    void anAbsentPilotStillCountsWhileItWaitsForItsPartnersWithdrawnRestart() {
+        create("'rings': [{'machines': ['web-1', 'test-1'], 'soakMinutes': 0}, {'sharePercent': 100}]");
+        window = MaintenanceWindow.parse("wednesday 12:00 6 UTC");
+        servers("test", 1);
+        notEligible("test-1");
+        roles = List.of("web");
+        register(null, List.of("web-1"));
+        window = null;
+        register(null, List.of("web-2"));
+        fleet.register(new MachineGroup("web", MachineGroup.Kind.GENERAL, names("web", 2)));
+        notEligible("web-1");
+        notEligible("web-2");
+        release("2025-03-11", Release.Kind.CUMULATIVE, FIX);
+        fleet.block(FIX, new Blocks.Block("operator", "not yet"));
+        workWithout(Duration.ofDays(28), machine -> answer(machine, Outcome.DEFERRED, "the disk is full"), "web-1");
+        while (open().isEmpty()) {
+            settle(Duration.ofHours(1));
+        }
+        offers("web-1", FIX);
+        fleet.unblock(FIX);
+        hold("web-1");
+        settle(Duration.ofHours(6));
+        assertThat(open()).contains("web-2 " + CUMULATIVE + " restart");
+
+        fleet.lift("freeze");
+        settle();
+
+        assertThat(open()).noneMatch(command -> command.startsWith("web-2"));
     }
 
     @Test

@@ -57,6 +57,10 @@ class UnreliableNodeTest extends FleetStory {
             default -> steer(FEBRUARY).accept(List.of());
         }
 
+        if (heartbeats != null) {
+            // Only heartbeats show that the node has not come back, which has stopped the rollout.
+            steer(FEBRUARY).resume();
+        }
         assertThat(slot("c-2", "cau")).as("a restart beside it").isIn("NODE_DOWN", "WITHDRAWN_COMMAND");
         settle();
         assertThat(open()).containsExactly("c-2 " + HOTPATCH);

@@ -111,9 +111,9 @@ class CleanUpModelTest {
             Set<String> exposed = names(world, machine -> world.isPilot(machine) || hasHadFault(machine));
             steps.forEach(step -> cleanUp(simulation, step, stopped.key().id().value()));
             liveOn(simulation, dice, steps.contains(CleanUp.SKIP));
-            // Only the automatic gate promises anything for other products.
-            Predicate<Machine> concerned = machine -> world.policy.hasAutoGate()
-                    || machine.has.product.equals(stopped.key().product());
+            // Suspicion spreads to the monthly updates of other products, but not to their out-of-band releases.
+            Predicate<Machine> concerned =
+                    machine -> machine.has.product.equals(stopped.key().product()) || !machine.has.isOutOfBand();
             return Optional.of(new Outcome(exposed, names(world, concerned.and(CleanUpModelTest::hasHadFault)), world));
         } catch (Violation e) {
             throw new AssertionError("-Dseed=%d, %s%n%s".formatted(seed, steps, String.join("\n", world.lines())), e);

@@ -24,7 +24,7 @@ final class CumulativeChoices {
     /// The machines whose hotpatch was doubtful when restarts were expedited.
     private final Set<Machine> expedited = new HashSet<>();
 
-    private record Choice(Update update, long at, boolean underAutoGate, List<String> machines) {}
+    private record Choice(Update update, long at, List<String> machines) {}
 
     CumulativeChoices(World world) {
         this.world = world;
@@ -69,35 +69,6 @@ final class CumulativeChoices {
                                 && chosen.get(machine).update().equals(update)));
     }
 
-    /// A pilot for which the update was chosen at the same time gets it first, unless the automatic gate passes it by.
-    void checkPilots(Machine machine, Update update) {
-        Choice own = chosen.get(machine);
-        if (own == null
-                || !own.update().equals(update)
-                || own.underAutoGate()
-                || world.policy.hasAutoGate()
-                || machine.ring == 0
-                || machine.lastDeferral >= update.appears
-                || world.fixes
-                        .covering(machine, List.of(update.rollout))
-                        .findAny()
-                        .isPresent()) {
-            return;
-        }
-        for (Machine pilot : world.ring(0)) {
-            boolean isExcused = pilot.waived.covers(update)
-                    || !pilot.failed.isEmpty()
-                    || pilot.lastDeferral > pilot.lastSuccess
-                    || pilot.placedAt >= own.at()
-                    || (world.holdsLetRingsContinue && !world.isPilot(pilot) && pilot.held.covers(update));
-            Violation.check(
-                    isExcused || !own.equals(chosen.get(pilot)),
-                    "a chosen cumulative update goes to its pilots first",
-                    pilot,
-                    machine);
-        }
-    }
-
     private void importWithoutHotpatch(Simulation simulation) {
         // A product without any earlier hotpatch does not wait for one.
         if (world.vendor
@@ -125,7 +96,7 @@ final class CumulativeChoices {
                     world.log("choose", update, "for", names);
                     steer(rollout, steering -> steering.choose(names, null));
                     world.rollouts().forEach(world::noteApart);
-                    Choice choice = new Choice(update, world.now, world.policy.hasAutoGate(), names);
+                    Choice choice = new Choice(update, world.now, names);
                     for (Machine machine : world.machines) {
                         if (names.contains(machine.name)) {
                             Violation.check(

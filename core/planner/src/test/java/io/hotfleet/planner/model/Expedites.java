@@ -151,8 +151,7 @@ final class Expedites {
     }
 
     private boolean couldInstallNow(Machine pilot, Update update) {
-        return world.policy.hasAutoGate()
-                && world.policy.installer() != Policy.Installer.EXTERNAL
+        return world.policy.installer() != Policy.Installer.EXTERNAL
                 && restartsUntil.containsKey(update.rollout)
                 && update.isHotpatch()
                 && update.awaits(pilot)
@@ -228,7 +227,7 @@ final class Expedites {
         IntStream ofFixes = command.isForOthers()
                 ? world.fixes.soaks(world.machine(command.machine()).has.rollout)
                 : ofFixes(command).mapToInt(FixExpedites.Grant::soak);
-        int usual = ofFixes.reduce(world.policy.clusterSoakMinutes(), Math::min);
+        int usual = ofFixes.reduce(world.policy.clusterSoak(), Math::min);
         return (command.isForOthers() ? Stream.of(world.machine(command.machine()).has.rollout) : rollouts(command))
                 .filter(restartsUntil::containsKey)
                 .mapToInt(id -> soak(id, usual))

@@ -62,16 +62,16 @@ record HarmOracle(World world) {
 
     boolean exceedsLimit(Update update, Predicate<Machine> unhealthy) {
         Predicate<Machine> counts = unhealthy.and(machine -> !machine.skippedAt.containsKey(update.skippedAs));
-        FailureGate gate = world.policy.failureGate();
-        if (!world.policy.hasAutoGate()) {
-            return rings().anyMatch(ring ->
-                    count(ring, counts) > (gate != null ? gate.number() : world.isPilot(ring) ? 0 : THRESHOLD - 1));
-        }
         List<Machine> harmed = world.machines.stream()
                 .filter(counts)
                 .filter(machine -> isHarmed(machine, update))
                 .toList();
-        return world.machines.stream().anyMatch(counts.and(world::isPilot))
+        return world.policy
+                        .failureLimit()
+                        .filter(limit ->
+                                rings().anyMatch(ring -> count(ring, counts.and(harmed::contains)) > limit.number()))
+                        .isPresent()
+                || world.machines.stream().anyMatch(counts.and(world::isPilot))
                 || harmed.stream()
                         .anyMatch(one ->
                                 harmed.stream().filter(one::sharesRoleWith).count() >= THRESHOLD
@@ -81,7 +81,7 @@ record HarmOracle(World world) {
                                                         && other.hadBy(update, world.now)));
     }
 
-    /// Under the automatic gate, three machines are always 10 % of those that have tried.
+    /// Three machines are always 10 % of those that have tried.
     private void checkFailures(Machine machine, Update update) {
         Predicate<Machine> failing = other -> update.equals(other.failing)
                 && update.awaits(other)
@@ -89,13 +89,10 @@ record HarmOracle(World world) {
                 && !other.skippedAt.containsKey(update.skippedAs);
         boolean piloted = count(other -> world.isPilot(other) && other.hadBy(update, world.now)) > 0;
         Predicate<Machine> confirmed = failing.and(other -> other.failedRetry || !piloted);
-        FailureGate gate = world.policy.failureGate();
+        FailureGate limit = world.policy.failureLimit().orElse(null);
         check(
-                gate == null
-                        || (gate.isAuto()
-                                ? count(confirmed.and(other -> other.tolerated.isEmpty() && other.failed.size() == 1))
-                                        < THRESHOLD
-                                : rings().allMatch(ring -> count(ring, failing) <= gate.number())),
+                count(confirmed.and(other -> other.tolerated.isEmpty() && other.failed.size() == 1)) < THRESHOLD
+                        && (limit == null || rings().allMatch(ring -> count(ring, failing) <= limit.number())),
                 "unaccepted failures stop a rollout",
                 machine,
                 update);
@@ -110,10 +107,10 @@ record HarmOracle(World world) {
                 : List.of();
     }
 
-    /// For a rollout that has just stopped. Deferrals never stop one, and under the automatic gate neither do
+    /// For a rollout that has just stopped. Deferrals never stop one, and without a limit neither do
     /// silence, a lone restart or two failures.
     void checkStop(String rollout) {
-        boolean auto = world.policy.hasAutoGate();
+        boolean auto = world.policy.failureLimit().isEmpty();
         check(
                 world.monitoring.mayHold(rollout)
                         || count(machine -> !machine.failed.isEmpty()
@@ -160,7 +157,7 @@ record HarmOracle(World world) {
     void checkAutomaticUndo(Update hotpatch) {
         check(hotpatch.isHotpatch(), "the policy undoes only hotpatches", hotpatch);
         check(
-                world.policy.onFailure() == Policy.OnFailure.UNDO && world.policy.failureGate() != null,
+                world.policy.onFailure() == Policy.OnFailure.UNDO,
                 "only the policy or an operator starts an undo",
                 hotpatch);
         check(
@@ -180,11 +177,13 @@ record HarmOracle(World world) {
         Predicate<Machine> any = machine -> counting(machine)
                         .anyMatch(one -> one.sign() != Machine.Sign.FOUND_GONE && ofRollout.test(one.update()))
                 || ((ofRollout.test(machine.has) || machine.isInstalling(ofRollout)) && world.isMissing(machine));
-        int limit = world.policy.failureGate().number();
-        if (world.policy.hasAutoGate()) {
-            return count(strong) >= 2;
-        }
-        return world.isPilot(ring) ? count(ring, any) > limit : count(ring, strong) >= THRESHOLD;
+        return count(strong) >= 2
+                || world.policy
+                        .failureLimit()
+                        .filter(limit -> world.isPilot(ring)
+                                ? count(ring, any) > limit.number()
+                                : count(ring, strong) >= THRESHOLD)
+                        .isPresent();
     }
 
     /// What may stop or undo a rollout: neither a malfunction, nor what the machine has reported since it was skipped.
@@ -203,10 +202,9 @@ record HarmOracle(World world) {
     }
 
     private boolean isUnhealthy(Machine machine, Update update) {
-        boolean tested = world.policy.hasAutoGate()
-                && world.isTester(machine)
+        boolean tested = world.isTester(machine)
                 && machine.lastSeen
-                        >= machine.installedAt + world.policy.rings().getFirst().soakMinutes();
+                        >= machine.installedAt + world.policy.rings().getFirst().soak();
         boolean down = machine.signedOff
                 && !tested
                 && machine.work == null

@@ -2,9 +2,7 @@ package io.hotfleet.planner.model;
 
 import static io.hotfleet.planner.model.Violation.check;
 
-import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.domain.fleet.PolicySetting;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -24,8 +22,7 @@ record HeldMonth(Simulation simulation, World world) {
                 new Policy.Ring("test", 20, 0),
                 new Policy.Ring("pilot", 70, SOAK_MINUTES),
                 new Policy.Ring("broad", 100, 0));
-        simulation.operator.setPolicy(Schedules.addTo(new Policy(null, null, 0, rings)
-                .with(PolicySetting.FAILURE_GATE, dice.oneIn(2) ? FailureGate.AUTO : null)));
+        simulation.operator.setPolicy(Schedules.addTo(new Policy(null, null, 0, rings)));
         simulation.round();
         world.holdsLetRingsContinue = !dice.oneIn(4);
         Machine held = dice.find(world.ring(dice.of(0, 1, 1, 1)), any -> true).orElse(world.machines.getFirst());

@@ -3,7 +3,6 @@ package io.hotfleet.planner.model;
 import static io.hotfleet.planner.model.Violation.check;
 
 import io.hotfleet.domain.cluster.MachineGroup;
-import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
@@ -118,7 +117,6 @@ public final class HostHistory {
                         dice.of(0, 8),
                         world.has(Feature.GUEST_HOLD) ? List.of(hosts.withoutPilots(), broad) : rings)
                 .with(PolicySetting.ZONE, "UTC")
-                .with(PolicySetting.FAILURE_GATE, FailureGate.AUTO)
                 .with(PolicySetting.INSTALLER, world.has(Feature.EXTERNAL_INSTALLER) ? Policy.Installer.EXTERNAL : null)
                 .with(PolicySetting.ALLOW_OUTAGES, estate.allowedOutages)
                 .with(PolicySetting.PLACEMENTS, world.has(Feature.DECLARED_PLACEMENTS) ? estate.placements() : null);

@@ -31,7 +31,7 @@ final class LateOracle {
         this.world = world;
     }
 
-    /// From now on, every policy has the option, and a production ring after the broad one.
+    /// From now on, every policy has that default, and a production ring after the broad one.
     void begin(Simulation simulation) {
         active = true;
         simulation.operator.setPolicy(world.policy);
@@ -45,7 +45,7 @@ final class LateOracle {
         if (rings.getLast().name().equals("broad")) {
             rings.add(LAST);
         }
-        return plain.with(PolicySetting.RINGS, rings).with(PolicySetting.WHEN_LATE, Policy.WhenLate.CONTINUE);
+        return plain.with(PolicySetting.RINGS, rings).with(PolicySetting.WHEN_LATE, null);
     }
 
     /// The month is nearly over.
@@ -111,7 +111,7 @@ final class LateOracle {
 
     private boolean hasSoaked(Machine machine, Update update, int ring) {
         int soak = world.expedites.soak(
-                update.rollout, world.policy.rings().get(ring).soakMinutes());
+                update.rollout, world.policy.rings().get(ring).soak());
         return machine.hadBy(update, world.now - soak);
     }
 

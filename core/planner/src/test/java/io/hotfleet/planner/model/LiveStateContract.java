@@ -461,7 +461,7 @@ public abstract class LiveStateContract {
         baseline = vendor.newest();
         now = baseline.appears + 60;
         fleet = create(
-                RandomFleet.definition(Policy.DEFAULT, true, 1),
+                RandomFleet.definition(new Policy(null, null, 0, List.of(new Policy.Ring("all", 100, 0))), true, 1),
                 vendor.updates.stream().map(Update::release).toList(),
                 Minutes.instant(now));
         fleet.register(new ClusterSpec("c", true, null, null, List.of("c-1", "c-2"), List.of()));

@@ -247,15 +247,10 @@ final class Oracle {
     }
 
     private void checkRingOrder(Machine machine, Update update) {
-        if (!pilots.isAhead(machine, update)) {
-            world.choices.checkPilots(machine, update);
-        }
         if (world.everFinished.contains(update.rollout) || world.fixes.checkAhead(machine, update)) {
             return;
         }
-        if (world.policy.hasAutoGate()) {
-            pilots.checkTried(machine, update);
-        }
+        pilots.checkTried(machine, update);
         if (!pilots.isAhead(machine, update)) {
             rings.checkBatch(machine, update);
             rings.checkEarlierRings(machine, update);

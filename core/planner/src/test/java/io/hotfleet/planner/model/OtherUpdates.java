@@ -274,7 +274,7 @@ final class OtherUpdates {
                                             world.policy
                                                     .rings()
                                                     .get(earlier.ring)
-                                                    .soakMinutes())
+                                                    .soak())
                             <= world.now,
                     "earlier rings soak with an other update",
                     earlier,

@@ -16,7 +16,6 @@ final class PilotOracle {
     private final World world;
     private final RingOracle rings;
     private final Map<String, Set<Integer>> ahead = new HashMap<>();
-    private final Excuse strictGate = new Excuse();
 
     PilotOracle(World world, RingOracle rings) {
         this.world = world;
@@ -24,7 +23,6 @@ final class PilotOracle {
     }
 
     void observe(Rollout rollout) {
-        strictGate.set(!world.policy.hasAutoGate(), world.now);
         Set<Integer> now = rollout.clearance().ahead();
         Set<Integer> before = ahead.put(rollout.key().id().value(), now);
         for (Machine machine : world.machines) {
@@ -42,8 +40,7 @@ final class PilotOracle {
     }
 
     private boolean mayStandIn(Machine machine, Rollout rollout) {
-        return world.policy.hasAutoGate()
-                && ChosenRings.named(world, machine) < 0
+        return ChosenRings.named(world, machine) < 0
                 && ChosenRings.firsts(world, machine).isEmpty()
                 && world.machines.stream()
                         .anyMatch(other ->
@@ -85,7 +82,7 @@ final class PilotOracle {
 
     /// The automatic gate passes by a pilot only if another machine has soaked the update in its place.
     void checkTried(Machine machine, Update update) {
-        if (strictGate.covers(update) || isInterrupted(update) || update.appears < world.vendor.newest().appears) {
+        if (isInterrupted(update) || update.appears < world.vendor.newest().appears) {
             return;
         }
         int soak = IntStream.range(0, world.policy.rings().size())
@@ -162,7 +159,7 @@ final class PilotOracle {
     }
 
     private int soak(Update update, int ring) {
-        int usual = world.policy.rings().get(ring).soakMinutes();
+        int usual = world.policy.rings().get(ring).soak();
         return world.vendor.updates.stream()
                 .filter(one -> one.equals(update) || one.isCounterpartOf(update))
                 .mapToInt(one -> world.expedites.soak(one.rollout, usual))

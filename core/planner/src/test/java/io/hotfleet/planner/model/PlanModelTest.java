@@ -194,7 +194,7 @@ class PlanModelTest {
                         .map(Rollout::waiting)
                         .filter(waiting -> waiting != null && waiting.until() != null)
                         .forEach(waiting -> stops.add(Minutes.of(waiting.until())));
-                if (world.policy.hasAutoGate() && world.machines.stream().anyMatch(machine -> machine.off)) {
+                if (world.machines.stream().anyMatch(machine -> machine.off)) {
                     // A machine without a window misses its turn at one of these times.
                     stops.add((world.now / TURN_MINUTES + 1) * TURN_MINUTES);
                 }

@@ -64,7 +64,7 @@ final class RandomFleet {
         Update previous = world.vendor
                 .newest(update -> update.appears < world.vendor.newest().appears)
                 .orElseThrow();
-        for (int servers = 2 + dice.below(world.policy.hasAutoGate() ? 5 : 3); servers > 0; servers--) {
+        for (int servers = 2 + dice.below(5); servers > 0; servers--) {
             add(null, dice.oneIn(5) ? dice.pick(updates) : ofAnyProduct(previous, dice), dice);
         }
         for (int clusters = dice.of(0, 1, 1, 2); clusters > 0; clusters--) {
@@ -98,14 +98,15 @@ final class RandomFleet {
                 List.of(broad),
                 List.of(new Policy.Ring("pilot", 40, soak), broad),
                 List.of(new Policy.Ring("test", 20, soak), new Policy.Ring("pilot", 50, 60), broad)));
-        FailureGate gate =
-                dice.oneIn(3) ? FailureGate.AUTO : dice.oneIn(3) ? null : new FailureGate(dice.of(0, 0, 1), null);
+        FailureGate gate = dice.oneIn(3) ? new FailureGate(dice.of(0, 0, 1), null) : null;
         Policy plain = new Policy(null, null, dice.of(0, 0, 60), rings)
                 .with(PolicySetting.FAILURE_GATE, gate)
                 .with(PolicySetting.MISSED_BASELINE, dice.oneIn(4) ? MissedBaseline.CATCH_UP : null)
                 .with(PolicySetting.INSTALLER, dice.oneIn(10) ? Policy.Installer.EXTERNAL : Policy.Installer.HOTFLEET)
                 .with(PolicySetting.APPROVAL_REQUIRED, dice.oneIn(6))
-                .with(PolicySetting.ON_FAILURE, gate != null && dice.oneIn(2) ? Policy.OnFailure.UNDO : null);
+                .with(PolicySetting.ON_FAILURE, dice.oneIn(3) ? Policy.OnFailure.UNDO : null)
+                .with(PolicySetting.HEALTH_FINDINGS, dice.oneIn(3) ? Policy.HealthFindings.WARN : null)
+                .with(PolicySetting.WHEN_LATE, Policy.WhenLate.WAIT);
         return Schedules.addTo(dice.oneIn(2) ? plain : ChosenRings.addTo(plain, dice));
     }
 

@@ -3,7 +3,6 @@ package io.hotfleet.planner.model;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
-import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
@@ -90,7 +89,6 @@ final class ReportingEstate {
         Policy.Order order = new Policy.Order(List.of("vm-6"), List.of("vm-7"));
         Placement declared = Placement.on("hv-1", List.of("vm-1", "vm-8"), List.of());
         Policy policy = new Policy(null, null, dice.of(0, 8), rings)
-                .with(PolicySetting.FAILURE_GATE, dice.oneIn(4) ? null : FailureGate.AUTO)
                 .with(PolicySetting.ORDER, dice.oneIn(3) ? List.of(order) : null)
                 .with(PolicySetting.PLACEMENTS, dice.oneIn(3) ? List.of(declared) : null);
         log.add(policy.toString());

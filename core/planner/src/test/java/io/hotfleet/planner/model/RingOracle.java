@@ -32,7 +32,6 @@ final class RingOracle {
     private final Set<String> rebatched = new HashSet<>();
 
     /// The automatic gate passes a batch that has missed its window. The next one, which is no larger, is the trial.
-    private final Excuse autoGate = new Excuse();
 
     private final Excuse hotpatchHours = new Excuse();
 
@@ -57,7 +56,6 @@ final class RingOracle {
     }
 
     void observe() {
-        autoGate.set(world.policy.hasAutoGate(), world.now);
         hotpatchHours.set(world.policy.hotpatchesAtAnyTime() || world.policy.hotpatchSchedule() != null, world.now);
         Topology topology = world.fleet.with(LiveContext::topology);
         if (revision != topology.revision()) {
@@ -89,8 +87,8 @@ final class RingOracle {
         return machine.irregular.lasts()
                 || machine.lastDeferral > machine.lastSuccess
                 || ChosenRings.firsts(world, machine).stream().anyMatch(first -> first.troubled.lasts())
-                || (machine.ignoredCommand && autoGate.lasts())
-                || (machine.awaitsRole && world.policy.hasAutoGate())
+                || machine.ignoredCommand
+                || machine.awaitsRole
                 || world.retirements.holds(machine)
                 || world.isHeld(machine)
                 || world.isNeededForQuorum(machine)
@@ -208,7 +206,7 @@ final class RingOracle {
                     isJudged |= earlier.runs(theirs);
                     int soak = world.expedites.soak(
                             theirs.rollout,
-                            world.policy.rings().get(earlier.ring).soakMinutes());
+                            world.policy.rings().get(earlier.ring).soak());
                     check(
                             !theirs.awaits(earlier)
                                     && (!earlier.has.equals(theirs) || earlier.installedAt + soak <= world.now),
@@ -227,7 +225,7 @@ final class RingOracle {
     /// Whether later rings may get the update before this machine.
     boolean mayBePassed(Machine machine, Update update) {
         return machine.isIrregular(update)
-                || (autoGate.covers(update) && machine.troubled.covers(update))
+                || machine.troubled.covers(update)
                 || (world.holdsLetRingsContinue && !world.triesForOthers(machine) && machine.held.covers(update));
     }
 
@@ -245,7 +243,7 @@ final class RingOracle {
 
     /// While a role's pilot is missing, only that role waits, so the rings and batches go on without its machines.
     private boolean lacksPilotOfRole(Machine machine, Update update) {
-        if (!autoGate.covers(update) || world.triesForOthers(machine)) {
+        if (world.triesForOthers(machine)) {
             return false;
         }
         return isPilotMissing(machine::sharesRoleWith, update)
@@ -319,8 +317,7 @@ final class RingOracle {
                         || before.stream()
                                 .anyMatch(soaked.or(other -> other.irregular.covers(update)
                                         || lacksPilotOfRole(other, update)
-                                        || ((autoGate.covers(update) || world.holdsLetRingsContinue)
-                                                && other.troubled.covers(update)))),
+                                        || other.troubled.covers(update))),
                 "no batch is passed without a trial",
                 machine,
                 update);
@@ -334,10 +331,9 @@ final class RingOracle {
 
     /// Whether it may be waiting for its role's pilot, or for its window while the hotpatch is expedited.
     private boolean mayLag(Machine machine, Update update) {
-        return (world.policy.hasAutoGate()
-                        && world.machines.stream()
-                                .anyMatch(pilot ->
-                                        world.isPilot(pilot) && (pilot.troubled.covers(update) || !pilot.runs(update))))
+        return world.machines.stream()
+                        .anyMatch(pilot ->
+                                world.isPilot(pilot) && (pilot.troubled.covers(update) || !pilot.runs(update)))
                 || (world.schedules.windowOf(machine) != null
                         && !update.isHotpatch()
                         && world.expedites.soak(update.rollout, World.DAY) < World.DAY);

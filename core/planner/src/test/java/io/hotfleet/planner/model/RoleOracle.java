@@ -3,8 +3,6 @@ package io.hotfleet.planner.model;
 import static io.hotfleet.planner.model.Violation.check;
 
 import io.hotfleet.domain.cluster.MachineGroup;
-import io.hotfleet.domain.fleet.FailureGate;
-import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.topology.ClusterSpec;
@@ -32,7 +30,6 @@ final class RoleOracle {
 
     /// Each machine is in one of two domains, and about half of them are controllers. Their agents report both.
     void createDomains(Simulation simulation, Dice dice) {
-        simulation.operator.setPolicy(world.policy.with(PolicySetting.FAILURE_GATE, FailureGate.AUTO));
         for (Machine machine : world.machines) {
             domains.put(machine, dice.pick(List.of("north.example", "south.example")));
             if (dice.oneIn(2)) {
@@ -103,7 +100,7 @@ final class RoleOracle {
     /// The controllers from which only the role keeps this one apart.
     List<Machine> fellows(Machine machine) {
         return world.machines.stream()
-                .filter(other -> world.policy.hasAutoGate() && controllers.contains(machine))
+                .filter(other -> controllers.contains(machine))
                 .filter(other -> controllers.contains(other) && !other.equals(machine))
                 .filter(other -> !isInGroup(machine) || !isInGroup(other))
                 .toList();
@@ -156,7 +153,7 @@ final class RoleOracle {
 
     /// A group's second machine gets an update only when some member has had it for the soak.
     void checkSoak(Machine machine, Command command) {
-        if (!world.policy.hasAutoGate() || command.action() != Command.Action.INSTALL || command.isForOthers()) {
+        if (command.action() != Command.Action.INSTALL || command.isForOthers()) {
             return;
         }
         Update update = world.vendor.find(command.kb());

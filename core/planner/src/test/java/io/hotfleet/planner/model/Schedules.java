@@ -1,6 +1,5 @@
 package io.hotfleet.planner.model;
 
-import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
@@ -148,11 +147,9 @@ final class Schedules {
             return;
         }
         LocalDate today = LocalDate.ofInstant(Minutes.instant(world.now), ZONE);
-        simulation.operator.setPolicy(world.policy
-                .with(PolicySetting.FAILURE_GATE, FailureGate.AUTO)
-                .with(
-                        PolicySetting.FREEZES,
-                        List.of(new Freeze("pilots", today, today.plusDays(1), world.policy.ringName(0), null))));
+        simulation.operator.setPolicy(world.policy.with(
+                PolicySetting.FREEZES,
+                List.of(new Freeze("pilots", today, today.plusDays(1), world.policy.ringName(0), null))));
         if (pilots.size() == 1 || dice.oneIn(3)) {
             simulation.agents.switchOff(dice.pick(pilots), true);
         } else {

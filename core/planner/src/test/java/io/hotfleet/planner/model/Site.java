@@ -100,8 +100,7 @@ final class Site {
         boolean possible = mayHaveFailed();
         for (Machine machine : world.machines) {
             machine.evidence.replaceAll(one -> one.sign() == Machine.Sign.LONE_RESTART
-                            && ((possible && lostPower.test(machine))
-                                    || (world.policy.hasAutoGate() && one.at() + World.DAY <= world.now))
+                            && ((possible && lostPower.test(machine)) || (one.at() + World.DAY <= world.now))
                     ? one.doubted()
                     : one);
             machine.overdue = machine.off

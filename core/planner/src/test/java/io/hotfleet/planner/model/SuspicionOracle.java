@@ -74,10 +74,9 @@ final class SuspicionOracle {
         if (world.isPilot(machine) || !machine.evidence.isEmpty() || isSettled(update)) {
             return;
         }
-        boolean auto = world.policy.hasAutoGate();
         boolean trusted = any(other -> other.appears == update.appears && world.resumed.contains(other.rollout));
         check(
-                !auto || trusted || world.undone.stream().noneMatch(update::isCounterpartOf),
+                trusted || world.undone.stream().noneMatch(update::isCounterpartOf),
                 "an undo holds the month's other products",
                 machine,
                 update);
@@ -92,7 +91,7 @@ final class SuspicionOracle {
             boolean found = world.monitoring.holds(source.rollout) && !world.everUndone.contains(source.rollout);
             check(
                     !(hasHarmed || found)
-                            || !(source.equals(update) || (auto && source.isCounterpartOf(update)))
+                            || !(source.equals(update) || source.isCounterpartOf(update))
                             || world.aborted.contains(source.rollout),
                     "harm holds its update and the month's other products",
                     machine,

@@ -75,7 +75,6 @@ record Unattended(Simulation simulation) {
         return other.equals(machine)
                 || world.needs(machine).anyMatch(other::equals)
                 || ChosenRings.firsts(world, machine).stream().anyMatch(first -> mayDelay(other, first))
-                || (other.ring < machine.ring && !world.policy.hasAutoGate())
                 || world.machines.stream()
                         .anyMatch(earlier -> earlier.ring <= machine.ring
                                 && isInUntriedBatch(earlier)

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.fleet.FailureGate;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.rollout.RolloutProgress.Ring;
 import io.hotfleet.planner.rollout.RolloutState.Name;
@@ -61,7 +63,7 @@ class RolloutStateTest {
         RolloutState next = RolloutState.of(from, Message.english("why"))
                 .next(
                         counts,
-                        counts.breach(GATE, List.of("pilot", "broad")::get, new int[0], 0, 0)
+                        counts.breach(Policy.DEFAULT.with(PolicySetting.FAILURE_GATE, GATE), new int[0], 0, 0)
                                 .orElse(null),
                         progress.equals("waiting") ? Message.english("quorum") : null);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.unit.Unit;
 import java.lang.management.ManagementFactory;
@@ -26,7 +27,8 @@ class TopologyTest {
         reading.window(2, "saturday 22:00 6 Etc/UTC");
         reading.cluster(1, "sql", new String[] {"c", "b", "a"}, new String[] {"generic:1", "sql-fci:1"});
 
-        Topology fleet = reading.build(7, Policy.DEFAULT, 1);
+        Topology fleet =
+                reading.build(7, Policy.DEFAULT.with(PolicySetting.RINGS, List.of(new Policy.Ring("all", 100, 0))), 1);
 
         assertThat(fleet.unit(1))
                 .isEqualTo(new Unit(

@@ -120,7 +120,7 @@ public final class ScenarioJudge {
         return new Judgement(
                 figures,
                 failures,
-                Stream.of(unlimitedHarm().stream(), otherOutages(named), poolNotes().stream(), failoverNote())
+                Stream.of(otherOutages(named), poolNotes().stream(), failoverNote())
                         .flatMap(notes -> notes)
                         .toList(),
                 terms.clusters().stream().map(outages::timeline).toList());
@@ -130,15 +130,6 @@ public final class ScenarioJudge {
     private static Message withoutCauses(Message text) {
         boolean hasCause = text.is(ScenarioText.SCENARIO_CAUSE) || text.is(ScenarioText.SCENARIO_CAUSE_FOR);
         return hasCause ? withoutCauses((Message) text.arguments().getFirst()) : text;
-    }
-
-    /// `harmed` has no default limit, because even the best policy lets a faulty update reach its pilots.
-    private Optional<Finding> unlimitedHarm() {
-        if (terms.expect().containsKey(ScenarioFigure.HARMED)) {
-            return Optional.empty();
-        }
-        return harmed().map(harm ->
-                Finding.of(null, harm.at(), harm.machines(), ScenarioText.SCENARIO_HARM_UNLIMITED.of(harm.message())));
     }
 
     /// The outages that no failure names, so that a scenario without a limit for them does not hide them.

@@ -33,7 +33,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,20 +81,15 @@ public record ScenarioTerms(
             fixedBy.computeIfAbsent(product, absent -> fixedBy(product, scenario, catalogue));
         }
         Topology topology = PlannerInput.topology(fleet);
+        List<FaultyTerm> faulty = scenario.faulty().stream()
+                .map(one -> faultyTerm(one, fleet, catalogue))
+                .toList();
         return new ScenarioTerms(
                 scenario.start(),
                 scenario.end(),
                 scenario.to(),
                 scenario.seed(),
-                scenario.expect().isEmpty()
-                        ? new EnumMap<>(Map.of(
-                                ScenarioFigure.QUORUM_LOSSES,
-                                0L,
-                                ScenarioFigure.GROUPS_DOWN,
-                                0L,
-                                ScenarioFigure.SERVICE_DOWN_MINUTES,
-                                0L))
-                        : scenario.expect(),
+                limits(scenario, harmedMax(policy, members, faulty)),
                 policy,
                 members,
                 fleet.clusters(),
@@ -102,9 +99,37 @@ public record ScenarioTerms(
                         .toList(),
                 fixedBy,
                 PlannerInput.hosts(fleet, topology),
-                scenario.faulty().stream()
-                        .map(faulty -> faultyTerm(faulty, fleet, catalogue))
-                        .toList());
+                faulty);
+    }
+
+    /// The default limits, unless the scenario states others. A faulty update may leave machines without their month.
+    private static Map<ScenarioFigure, Long> limits(Scenario scenario, long harmedMax) {
+        Map<ScenarioFigure, Long> limits = new EnumMap<>(ScenarioFigure.class);
+        limits.put(ScenarioFigure.QUORUM_LOSSES, 0L);
+        limits.put(ScenarioFigure.GROUPS_DOWN, 0L);
+        limits.put(ScenarioFigure.SERVICE_DOWN_MINUTES, 0L);
+        limits.put(ScenarioFigure.RESTARTS_OUTSIDE_WINDOWS, 0L);
+        if (scenario.faulty().isEmpty()) {
+            limits.put(ScenarioFigure.NOT_UPDATED, 0L);
+        } else {
+            limits.put(ScenarioFigure.HARMED, harmedMax);
+        }
+        limits.putAll(scenario.expect());
+        return limits;
+    }
+
+    /// As many as there are pilots that a faulty update can harm. If it can harm none, one machine has to stand in.
+    private static long harmedMax(Policy policy, List<Member> members, List<FaultyTerm> faulty) {
+        if (policy.lastPilotRing() < 0) {
+            return 0;
+        }
+        Set<String> exposed =
+                faulty.stream().flatMap(term -> term.machines().stream()).collect(Collectors.toSet());
+        return Math.max(
+                1,
+                members.stream()
+                        .filter(member -> policy.isPilotRing(member.ring()) && exposed.contains(member.name()))
+                        .count());
     }
 
     static FaultyTerm faultyTerm(Scenario.Faulty faulty, Fleet fleet, Catalogue catalogue) {

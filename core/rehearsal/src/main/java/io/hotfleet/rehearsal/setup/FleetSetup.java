@@ -20,7 +20,6 @@ import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.ColumnQuestion;
-import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.NamePatterns;
@@ -90,14 +89,6 @@ public record FleetSetup(
         @Nullable HotpatchAnswer hotpatching,
         @Nullable Pace pace,
         ServiceAnswers services) {
-    /// The protections of the file that `hotfleet init` writes, apart from its rings.
-    private static final Policy PROTECTED = Policy.DEFAULT
-            .with(PolicySetting.FAILURE_GATE, FailureGate.AUTO)
-            .with(PolicySetting.HEALTH_FINDINGS, Policy.HealthFindings.HOLD)
-            .with(PolicySetting.CLUSTER_SOAK, RingLayout.CLUSTER_SOAK_MINUTES)
-            .with(PolicySetting.WHEN_LATE, Policy.WhenLate.CONTINUE)
-            .with(PolicySetting.OTHER_UPDATES, Policy.OtherUpdates.WITH_RESTART);
-
     private static final int PLANNED_MACHINES_MAX = 10_000;
     private static final int EXAMPLES = 3;
     private static final int WINDOWS_MAX = 20;
@@ -159,7 +150,7 @@ public record FleetSetup(
     /// @param accepts sees each question about a column, and returns whether to give its proposed answer
     public SetupProposal propose(List<Source> files, Context context, Predicate<ColumnQuestion> accepts) {
         checkAnswers();
-        return propose(files, context, accepts, List.of(), null);
+        return propose(files, context, accepts, List.of());
     }
 
     /// The same, but servers without a window are no error. The proposal then has no fleet file, and names them.
@@ -176,13 +167,8 @@ public record FleetSetup(
     }
 
     /// @param guesses the questions whose proposed answers the files already have
-    /// @param confirmed the rings into which the groups that were just accepted are known to fit, if any
     private SetupProposal propose(
-            List<Source> files,
-            Context context,
-            Predicate<ColumnQuestion> accepts,
-            List<ColumnQuestion> guesses,
-            @Nullable Draft confirmed) {
+            List<Source> files, Context context, Predicate<ColumnQuestion> accepts, List<ColumnQuestion> guesses) {
         boolean hasFleetFile = files.stream().anyMatch(TableSurvey::isFleetFile);
         Optional<Policy> live = hasFleetFile ? Optional.empty() : context.live().apply(fleet);
         boolean isNew = !hasFleetFile && live.isEmpty();
@@ -211,15 +197,15 @@ public record FleetSetup(
         }
         // One at a time, because an answer can settle or change the other questions.
         for (ColumnQuestion question : reading.questions()) {
-            if (accepts.test(question) && !Source.choices(files).containsAll(question.proposed())) {
+            boolean isAccepted = accepts.test(question) || question.onlyKeepsApart();
+            if (isAccepted && !Source.choices(files).containsAll(question.proposed())) {
                 return propose(
                         files.stream()
                                 .map(file -> file.with(question.proposed()))
                                 .toList(),
                         context,
                         accepts,
-                        Stream.concat(guesses.stream(), Stream.of(question)).toList(),
-                        null);
+                        Stream.concat(guesses.stream(), Stream.of(question)).toList());
             }
         }
         List<String> controllers = tables == null ? List.of() : controllers(tables);
@@ -228,24 +214,12 @@ public record FleetSetup(
                 : null;
         Written written = tables == null || scheduled == null || zone == null || problem != null
                 ? null
-                : best(() -> scheduled.draftsFrom(confirmed), scheduled, tables, reading, context);
+                : best(scheduled::drafts, scheduled, tables, reading, context);
         if (written != null && !Source.choices(files).contains(TableChoices.OPTIONAL)) {
             GroupProposal.requireAccepted(
                     GroupAnswers.among(Source.choices(files)),
                     written.fleet().groups(),
                     written.fleet().provenance().proposedGroups());
-        }
-        List<GroupProposal> proposedGroups = written == null ? List.of() : proposedGroups(written, context);
-        List<String> accepting = proposedGroups.stream()
-                .filter(group -> services.acceptsGroups() && group.awaitsAcceptance())
-                .map(group -> GroupAnswers.ACCEPT + group.name())
-                .toList();
-        if (!Source.choices(files).containsAll(accepting)) {
-            // A new service can raise the question about hosts, and its turns can need other rings.
-            // Similar names are accepted only if they fit into the present ones.
-            Draft fitting = written == null || isAboutToAcceptGroups(written) ? null : written.draft();
-            return propose(
-                    files.stream().map(file -> file.with(accepting)).toList(), context, accepts, guesses, fitting);
         }
         if (written != null && pace != Pace.PROMPT) {
             // If the time for plans runs out, it should be the comparison of the paces that is omitted.
@@ -303,7 +277,7 @@ public record FleetSetup(
                 scheduled == null
                         ? List.of()
                         : scheduled.withoutWindow().stream().limit(NAMES_MAX).toList(),
-                proposedGroups);
+                written == null ? List.of() : written.fleet().provenance().proposedGroups());
     }
 
     private static long hotpatchingUnknown(Fleet tables) {
@@ -346,10 +320,10 @@ public record FleetSetup(
     }
 
     private Policy base(Fleet tables) {
-        return PROTECTED
+        return Policy.DEFAULT
                 .with(PolicySetting.ZONE, zone)
                 .with(PolicySetting.SCHEDULES, tables.statedPolicy().schedules())
-                .with(PolicySetting.APPROVAL_REQUIRED, approval)
+                .with(PolicySetting.APPROVAL_REQUIRED, approval ? true : null)
                 .with(
                         PolicySetting.TABLES,
                         Optional.ofNullable(tables.statedPolicy().tables())
@@ -369,17 +343,11 @@ public record FleetSetup(
         Function<Draft, Written> files =
                 draft -> known.computeIfAbsent(draft, unused -> written(draft, scheduled, tables, reading, context));
         Written first = files.apply(drafts.getFirst());
-        if (first.check().isEmpty() || isAboutToAcceptGroups(first)) {
+        if (first.check().isEmpty()) {
             return first;
         }
         return files.apply(RingChoice.best(
                 drafts, scheduled, draft -> files.apply(draft).check().orElseThrow()));
-    }
-
-    /// The set-up then begins again with those groups, so this fleet needs no plan.
-    private boolean isAboutToAcceptGroups(Written written) {
-        return services.acceptsGroups()
-                && written.fleet().provenance().proposedGroups().stream().anyMatch(GroupProposal::awaitsAcceptance);
     }
 
     private Written written(
@@ -441,14 +409,6 @@ public record FleetSetup(
         return notes;
     }
 
-    /// While stronger proposals are about to be accepted, similar names are left for the plans that have those.
-    private List<GroupProposal> proposedGroups(Written written, Context context) {
-        return written.check()
-                .filter(check -> !isAboutToAcceptGroups(written))
-                .map(check -> SimilarNames.judged(check, context))
-                .orElse(written.fleet().provenance().proposedGroups());
-    }
-
     /// The servers whose role names a side, and that nothing keeps or would keep apart from another.
     private static List<String> withoutPartner(Fleet fleet) {
         Set<String> partnered = new HashSet<>(fleet.related());
@@ -496,7 +456,7 @@ public record FleetSetup(
                             .mapToObj(policy::ringName)
                             .toList()),
                     Duration.ofMinutes(
-                            policy.rings().get(policy.lastPilotRing()).soakMinutes())));
+                            policy.rings().get(policy.lastPilotRing()).soak())));
         }
         if (ScheduledRings.hasOnlyWorkstationsAsPilots(result.machines(), policy)) {
             notes.add(SetupText.NO_SERVER_IS_PILOT.of());

@@ -167,7 +167,7 @@ final class PlannedMonth {
         minutes[0] = release;
         for (Entry entry : plan.timed()) {
             int ring = ring(entry);
-            long soaked = end(entry) + policy.rings().get(ring).soakMinutes();
+            long soaked = end(entry) + policy.rings().get(ring).soak();
             minutes[ring + 1] = Math.max(minutes[ring + 1], soaked);
         }
         for (int ring = 1; ring < minutes.length; ring++) {

@@ -31,14 +31,13 @@ import org.jspecify.annotations.Nullable;
 /// The times are estimates for a restart with an update of .NET, once in its usual and once in its longest time. They
 /// know nothing of hosts and order, so [RingChoice] has the engine confirm the result.
 final class RingLayout {
-    static final int SOAK_MINUTES = 1_440;
-    static final int CLUSTER_SOAK_MINUTES = 30;
+    static final int SOAK_MINUTES = Policy.PILOT_SOAK_MINUTES;
     static final int MONTHS = 12;
 
     private static final Assumptions ASSUMED = Assumptions.DEFAULTS;
     private static final int SECONDS_A_MINUTE = 60;
     private static final long LONGEST_SECONDS = ASSUMED.longestSeconds(ASSUMED.cumulativeInstall(), true, 0);
-    private static final int BATCHED_MACHINES_MIN = 10;
+    static final int BATCHED_MACHINES_MIN = 10;
     /// Beyond it, the search would take too long, and the layout is the flat one.
     private static final int SLOTS_MAX = 150;
 
@@ -238,12 +237,21 @@ final class RingLayout {
                 .toList());
     }
 
-    /// A day, unless that costs somebody a window which the shortest useful soak does not.
+    /// A day, unless that costs somebody a window which the shortest useful soak does not. If even that one costs a
+    /// month, it stays a day, which is the default and therefore shrinks.
     private void choosePilotSoak(List<Stage> stages) {
         pilotSoak = VERDICT_MINUTES;
         measure = runs(stages);
         pilotSoak = SOAK_MINUTES;
-        pilotSoak = isUsuallyOnTime(stages) ? SOAK_MINUTES : VERDICT_MINUTES;
+        pilotSoak = isUsuallyOnTime(stages) || losesMonth(measure) ? SOAK_MINUTES : VERDICT_MINUTES;
+    }
+
+    private boolean losesMonth(List<IdentityHashMap<Slot, Run>> runs) {
+        return IntStream.range(0, MONTHS - 1).anyMatch(month -> runs.get(month).entrySet().stream()
+                .anyMatch(run -> run.getValue().first() >= months.get(month + 1).release()
+                        && usable(run.getKey().window(), months.get(month).release())
+                                        .start()
+                                < months.get(month + 1).release()));
     }
 
     private List<Stage> withPilotSoak(List<Stage> stages) {
@@ -392,7 +400,7 @@ final class RingLayout {
             if (step < 0) {
                 done += batchSoak;
             } else if (step < slot.soaks()) {
-                done += CLUSTER_SOAK_MINUTES;
+                done += Policy.CLUSTER_SOAK_MINUTES;
             }
         }
         return new Run(first, last, done);

@@ -158,7 +158,7 @@ final class ScheduleNotes {
         for (Late one : late) {
             if (one.reason() == SetupText.BECAUSE_OF_PILOTS && !needsLongerWindow(one)) {
                 long shortestTrial = policy.rings().subList(0, pilotRingsBefore(one)).stream()
-                        .mapToLong(ring -> ring.soakMinutes()
+                        .mapToLong(ring -> ring.soak()
                                 + RingLayout.longestMinutes(one.visit().window()))
                         .sum();
                 if (minutesToFirstWindow(one) < shortestTrial) {
@@ -176,7 +176,7 @@ final class ScheduleNotes {
                     .min(Comparator.comparingLong(ScheduleNotes::minutesToFirstWindow))
                     .orElseThrow();
             long doneBy =
-                    earliest.visit().first().start() - policy.rings().get(ring).soakMinutes();
+                    earliest.visit().first().start() - policy.rings().get(ring).soak();
             notes.add(SetupText.EARLIER_PILOTS_HELP.of(policy.ringName(ring), Minutes.instant(doneBy)));
         });
         if (!tooEarly.isEmpty()) {

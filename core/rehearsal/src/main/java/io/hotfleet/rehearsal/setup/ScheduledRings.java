@@ -88,7 +88,8 @@ final class ScheduledRings {
         this.controllers = Set.copyOf(controllers);
         this.domains = tables.controllerDomains();
         this.farms = tables.provenance().proposedGroups().stream()
-                .filter(group -> group.wasAccepted() && group.preselected())
+                .filter(group ->
+                        group.applies() && group.preselected() && group.evidence() != GroupProposal.Evidence.NAMES)
                 .map(GroupProposal::group)
                 .toList();
         this.layout = new RingLayout(month);
@@ -202,14 +203,6 @@ final class ScheduledRings {
         return new FewerWaits(draft.stages(), hasGroups() && !hasChosenRings())
                 .against(late)
                 .map(stages -> withStages(draft, stages));
-    }
-
-    /// The same as [#drafts()], but beginning with the rings of an earlier draft for the same servers.
-    List<Draft> draftsFrom(@Nullable Draft earlier) {
-        List<Draft> drafts = drafts();
-        return earlier == null || earlier.stages().isEmpty()
-                ? drafts
-                : List.of(withStages(earlier, earlier.stages()), drafts.getLast());
     }
 
     private Draft withStages(Draft draft, List<Stage> stages) {
@@ -569,16 +562,19 @@ final class ScheduledRings {
                 : drafts;
     }
 
-    /// The rings of the file that `hotfleet init` writes, with and without batches.
+    /// The default rings, with and without batches.
     private List<Draft> byShare(List<Slot> slots, List<String> namedPilots) {
-        Policy.Ring pilot =
-                new Policy.Ring(PILOT, 5, 2 * RingLayout.SOAK_MINUTES, namedPilots, null, null, 1, null, null);
-        String window = slots.size() == 1 ? text(slots.getFirst()) : answers.window();
+        Policy.Ring usual = Policy.DEFAULT_RINGS.getFirst();
+        Policy.Ring pilot = new Policy.Ring(
+                usual.name(), usual.sharePercent(), null, namedPilots, null, null, usual.perRole(), null, null);
+        // The rings keep the window that the user gave, for the rows of later tables.
+        String window = answers.window();
         Policy.Ring test =
                 new Policy.Ring(TEST, 0, RingLayout.SOAK_MINUTES, answers.test(), null, null, null, null, null);
-        Stream<Batches> choices = layout.hasRoomFor(slots, Batches.HALVES)
-                ? Stream.of(Batches.HALVES, Batches.ONE)
-                : Stream.of(Batches.ONE);
+        Stream<Batches> choices =
+                machines.size() >= RingLayout.BATCHED_MACHINES_MIN && layout.hasRoomFor(slots, Batches.HALVES)
+                        ? Stream.of(Batches.HALVES, Batches.ONE)
+                        : Stream.of(Batches.ONE);
         return choices.map(batches -> ring(BROAD, true, 0, batches, List.of()))
                 .map(broad -> {
                     List<Policy.Ring> rings =
@@ -626,7 +622,12 @@ final class ScheduledRings {
     }
 
     private Policy with(List<Policy.Ring> rings, Map<String, String> windows) {
-        return base.with(PolicySetting.RINGS, rings)
+        List<Policy.Ring> written = new ArrayList<>(rings);
+        int lastPilots = base.with(PolicySetting.RINGS, rings).lastPilotRing();
+        if (lastPilots >= 0 && rings.get(lastPilots).soak() == Policy.PILOT_SOAK_MINUTES) {
+            written.set(lastPilots, rings.get(lastPilots).soaking(null));
+        }
+        return base.with(PolicySetting.RINGS, written)
                 .with(PolicySetting.RING_WINDOWS, windows.isEmpty() ? null : windows);
     }
 

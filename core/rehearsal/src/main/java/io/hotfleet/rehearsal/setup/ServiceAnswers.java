@@ -20,14 +20,9 @@ import java.util.TreeMap;
 ///
 /// @param witnesses each such as `sql=cloud` or `sql=\\fs-01\witness`
 /// @param rolesApart the roles whose servers restart one at a time
-/// @param acceptsGroups whether the preselected proposals of groups are accepted
-public record ServiceAnswers(List<String> witnesses, List<String> rolesApart, boolean acceptsGroups) {
+public record ServiceAnswers(List<String> witnesses, List<String> rolesApart) {
 
     public static final ServiceAnswers NONE = new ServiceAnswers(List.of(), List.of());
-
-    public ServiceAnswers(List<String> witnesses, List<String> rolesApart) {
-        this(witnesses, rolesApart, false);
-    }
 
     /// The clusters whose witness no file states.
     static List<String> withoutWitness(Fleet fleet) {

@@ -391,8 +391,8 @@ final class TableReading {
         Stream<Source> beside = Optional.ofNullable(fleetFile).stream()
                 .map(text -> new Source(
                         "fleet.yaml", () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
-        Fleet fleet = FleetReader.forLiveFleet(
-                Stream.concat(beside, with(all).stream()).toList(), vendor, live, false);
+        Fleet fleet = FleetReader.withAllQuestions(
+                Stream.concat(beside, with(all).stream()).toList(), vendor, live);
         if (fleet.scenario() != null) {
             throw fleet.scenario().refusal();
         }

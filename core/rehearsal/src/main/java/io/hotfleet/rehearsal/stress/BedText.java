@@ -104,10 +104,13 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
                         "faulty",
                         faulty.isEmpty() ? null : faulty,
                         "expect",
-                        bed.kind() == TestBed.Kind.GROUP || bed.kind() == TestBed.Kind.CONTROLLERS
-                                ? fields("groupsDown", 0)
-                                : fields("quorumLosses", 0, "serviceDownMinutes", 0)));
+                        expect(!faulty.isEmpty())));
         return text.toString();
+    }
+
+    /// The subject is the outage, so neither harm nor a late update fails the scenario.
+    private Map<String, Object> expect(boolean hasFaultyUpdate) {
+        return fields(hasFaultyUpdate ? "harmed" : "notUpdated", bed.servers().size());
     }
 
     /// A group can have shrunk so far that a file with its minimum would be refused.

@@ -47,13 +47,10 @@ final class CaseEffects {
     /// Whether something can restart without regard to a partner, witness or pool that has failed earlier.
     boolean mayStopLater() {
         TestBed bed = night.bed;
-        boolean areControllersLoose =
-                bed.kind() == TestBed.Kind.CONTROLLERS && !bed.policy().hasAutoGate();
         boolean hasPoolOnGuests = bed.assumed().storageResyncMinutes() > 0
                 && bed.ownClusters().stream().anyMatch(Cluster::storageSpacesDirect)
                 && night.hosts.machines.size() > bed.nodes().size();
         return !bed.policy().coordinated()
-                || areControllersLoose
                 || hasPoolOnGuests
                 || night.hosts.clusters.stream().anyMatch(cluster -> cluster.witnessCluster() != null);
     }

@@ -3,7 +3,6 @@ package io.hotfleet.rehearsal.stress;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MemberCount;
-import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.message.Message;
@@ -16,20 +15,18 @@ import java.util.function.UnaryOperator;
 
 /// A bed after some changes, with the words for each.
 record Remedy(TestBed bed, List<Message> steps) {
-    private static final int SHORT_SOAK_MINUTES = 30;
 
     /// A verdict needs some hours of signals.
     private static final int VERDICT_SOAK_MINUTES = 240;
 
     /// The remedies for faulty updates, cheapest first.
     static final List<UnaryOperator<Remedy>> SOAKS = List.of(
-            remedy -> remedy.soak(SHORT_SOAK_MINUTES, false, false),
-            remedy -> remedy.soak(SHORT_SOAK_MINUTES, true, false),
-            remedy -> remedy.soak(VERDICT_SOAK_MINUTES, true, true));
+            remedy -> remedy.soak(Policy.CLUSTER_SOAK_MINUTES, false),
+            remedy -> remedy.soak(VERDICT_SOAK_MINUTES, true));
 
     /// The changes that need no further machine, apart from moves, the cheapest first.
     static final List<UnaryOperator<Remedy>> FREE =
-            List.of(Remedy::bringBack, Remedy::group, Remedy::dynamicQuorum, Remedy::witness, Remedy::votes);
+            List.of(Remedy::bringBack, Remedy::dynamicQuorum, Remedy::witness, Remedy::votes);
 
     static Remedy moving(StressSubject subject, List<GuestMove> chosen) {
         return new Remedy(
@@ -41,14 +38,10 @@ record Remedy(TestBed bed, List<Message> steps) {
         return Message.joined("; ", steps);
     }
 
-    private Remedy soak(int minutes, boolean withGate, boolean withFindings) {
+    private Remedy soak(int minutes, boolean withFindings) {
         Policy before = bed.policy();
-        Policy after = before.with(PolicySetting.CLUSTER_SOAK, Math.max(minutes, before.clusterSoakMinutes()));
-        String settings = Durations.spelledMinutes(after.clusterSoakMinutes());
-        if (withGate && !before.hasAutoGate()) {
-            after = after.with(PolicySetting.FAILURE_GATE, FailureGate.AUTO);
-            settings += ", failureGate: auto";
-        }
+        Policy after = minutes > before.clusterSoak() ? before.with(PolicySetting.CLUSTER_SOAK, minutes) : before;
+        String settings = Durations.spelledMinutes(after.clusterSoak());
         if (withFindings && !before.holdsOnFindings()) {
             after = after.with(PolicySetting.HEALTH_FINDINGS, Policy.HealthFindings.HOLD);
             settings += ", healthFindings: hold";
@@ -113,13 +106,6 @@ record Remedy(TestBed bed, List<Message> steps) {
         }
         GroupLimits limits = new GroupLimits(MemberCount.of(atOnce), null, null).over(group.limits());
         return then(bed.with(group.stating(limits)), StressText.STRESS_FEWER_AT_ONCE.of(atOnce));
-    }
-
-    /// Without `failureGate: auto`, their role alone does not keep controllers apart.
-    private Remedy group() {
-        return bed.kind() == TestBed.Kind.CONTROLLERS && !bed.policy().hasAutoGate()
-                ? then(bed.with(TestBed.Kind.GROUP), StressText.STRESS_GROUP.of(String.join(", ", bed.members())))
-                : this;
     }
 
     private Remedy dynamicQuorum() {

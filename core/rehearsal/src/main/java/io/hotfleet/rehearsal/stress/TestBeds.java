@@ -391,7 +391,6 @@ final class TestBeds {
     private static Policy nightPolicy(Policy policy, boolean withFreezes) {
         Set<PolicySetting<?>> omitted = Set.of(
                 PolicySetting.PLACEMENTS,
-                PolicySetting.OTHER_UPDATES,
                 PolicySetting.EXCLUDE_OTHER_UPDATES,
                 PolicySetting.RING_WINDOWS,
                 PolicySetting.EXTRA_WINDOWS,
@@ -401,6 +400,7 @@ final class TestBeds {
                 PolicySetting.EXPLOITED_DEADLINE);
         return Policy.of(setting -> omitted.contains(setting) ? null : setting.setIn(policy))
                 .with(PolicySetting.OUT_OF_BAND, Policy.OutOfBand.NONE)
+                .with(PolicySetting.OTHER_UPDATES, Policy.OtherUpdates.REPORT)
                 .with(PolicySetting.SCHEDULES, policy.hotpatchSchedule() == null ? null : policy.schedules())
                 .with(PolicySetting.ORDER, null)
                 .with(PolicySetting.FREEZES, withFreezes ? policy.freezes() : null);

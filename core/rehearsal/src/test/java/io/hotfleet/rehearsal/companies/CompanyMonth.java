@@ -19,7 +19,7 @@ record CompanyMonth(Company company, List<GroupProposal> proposals, UpdatePlan p
     private static final Instant SET_UP = Instant.parse("2026-10-01T12:00:00Z");
     private static final YearMonth MONTH = YearMonth.of(2026, 10);
 
-    /// @param acceptsGroups whether the proposed groups are accepted, as the answers about columns always are
+    /// @param acceptsGroups false to decline every proposed group
     static CompanyMonth of(Company company, Set<Company.Column> columns, boolean acceptsGroups) {
         CompanySetup setup = CompanySetup.of(company.sheet(columns), SET_UP, acceptsGroups);
         UpdatePlan plan = MonthPlan.of(setup.fleet(), MONTH, 1, VendorFiles.shipped(), List.of());
@@ -40,7 +40,7 @@ record CompanyMonth(Company company, List<GroupProposal> proposals, UpdatePlan p
     }
 
     List<GroupProposal> added() {
-        return proposals.stream().filter(GroupProposal::wasAccepted).toList();
+        return proposals.stream().filter(GroupProposal::applies).toList();
     }
 
     /// The added groups whose members are not all of one true service.

@@ -1,7 +1,9 @@
 package io.hotfleet.rehearsal.companies;
 
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
+import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
@@ -20,9 +22,22 @@ import java.util.Optional;
 record CompanySetup(String sheet, SetupProposal proposal) {
     static final String ZONE = "Europe/Berlin";
 
-    /// @param acceptsGroups whether the proposed groups are accepted, as the answers about columns always are
+    /// @param acceptsGroups false to decline every proposed group
     static CompanySetup of(String sheet, Instant now, boolean acceptsGroups) {
-        SetupProposal proposal = new FleetSetup(
+        SetupProposal proposal = propose(source("servers.csv", sheet), now);
+        if (!acceptsGroups) {
+            List<String> names =
+                    proposal.proposedGroups().stream().map(GroupProposal::name).toList();
+            proposal = propose(
+                    source("servers.csv", sheet)
+                            .with(GroupAnswers.declining(names).choices()),
+                    now);
+        }
+        return new CompanySetup(sheet, proposal);
+    }
+
+    private static SetupProposal propose(Source sheet, Instant now) {
+        return new FleetSetup(
                         "company",
                         ZONE,
                         List.of(),
@@ -32,12 +47,11 @@ record CompanySetup(String sheet, SetupProposal proposal) {
                         false,
                         HotpatchAnswer.YES,
                         null,
-                        new ServiceAnswers(List.of(), List.of(), acceptsGroups))
+                        ServiceAnswers.NONE)
                 .propose(
-                        List.of(source("servers.csv", sheet)),
+                        List.of(sheet),
                         new FleetSetup.Context(VendorFiles.shipped(), now, name -> Optional.empty()),
                         question -> true);
-        return new CompanySetup(sheet, proposal);
     }
 
     Fleet fleet() {

@@ -29,6 +29,7 @@ class InMemoryScenarioTest {
     void aHotpatchThatCrashesAllNodesIsALoss() {
         ScenarioVerdict verdict = run(CLUSTER + """
                 assumptions: {hotpatchInstall: {fixed: 2m}, restart: {fixed: 8m}}
+                policy: {clusterSoak: 0m}
                 scenario: {from: 2026-11, faulty: [KB5131077]}
                 """);
 
@@ -75,7 +76,7 @@ class InMemoryScenarioTest {
                 servers: [web]
                 clusters: [{name: hv, nodes: 2, witness: disk, clusteredRoles: [{type: hyper-v, count: %d}]}]
                 assumptions: {drainPerRole: {fixed: 50s}, cumulativeInstall: {fixed: 20m}, restart: {fixed: 5m}}
-                policy: {failureGate: {number: 0}, rings: [{name: all, share: 100%%}]}
+                policy: {failureGate: {number: 0}, otherUpdates: report, rings: [{name: all, share: 100%%}]}
                 scenario: {from: 2026-10, faulty: [KB5126646]}
                 """.formatted(roles));
 
@@ -173,6 +174,7 @@ class InMemoryScenarioTest {
         ScenarioVerdict verdict = run("""
                 clusters: [{name: s, nodes: 4, witness: cloud, storageSpacesDirect: true}]
                 assumptions: {storageResync: {fixed: 3h}}
+                policy: {rings: [{name: all, share: 100%}], clusterSoak: 0m, otherUpdates: report}
                 scenario: {from: 2026-10}
                 """);
 
@@ -215,7 +217,7 @@ class InMemoryScenarioTest {
         ScenarioVerdict verdict = run("""
                 servers: [login-a, login-b]
                 neverTogether: [{name: logins, machines: [login-a, login-b]}]
-                policy: {outOfBand: none}
+                policy: {outOfBand: none, rings: [{name: all, share: 100%%}]}
                 scenario: {from: 2026-11, faulty: ["KB5131077:%s+3h"]}
                 """.formatted(fault));
 

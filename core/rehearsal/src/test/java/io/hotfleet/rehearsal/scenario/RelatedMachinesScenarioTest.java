@@ -91,7 +91,10 @@ class RelatedMachinesScenarioTest {
 
     @Test
     void controllersThatAreKnownByTheirRoleCountAsAGroup() {
-        assertThat(verdict(CONTROLLERS + BASELINE).figures()).containsEntry("groupsDown", 1L);
+        assertThat(verdict(CONTROLLERS + BASELINE
+                                + "\nevents: [{whenRestarting: ad-1, machine: ad-2, fault: power-loss}]")
+                        .figures())
+                .containsEntry("groupsDown", 1L);
     }
 
     @Test
@@ -103,7 +106,7 @@ class RelatedMachinesScenarioTest {
                   - {from: 2026-11-19T10:00Z, for: 1h, cluster: hv, witness: offline}
                   - {from: 2026-11-19T10:00Z, for: 1h, machine: hv-2, offline: true}
                   - {from: 2026-11-19T10:00Z, for: 1h, machine: hv-3, offline: true}
-                scenario: {from: 2026-11, expect: {groupsDown: 0}}
+                scenario: {from: 2026-11, expect: {quorumLosses: 1, serviceDownMinutes: 60}}
                 """);
 
         assertThat(verdict.figures()).containsEntry("groupsDown", 1L).containsEntry("downAtEnd", 0L);

@@ -157,14 +157,6 @@ class ScenarioJudgeTest {
 
         assertFails("harmed", 1, "18T01:00", "dc-2");
         assertThat(judge().notes()).isEmpty();
-
-        Judgement withoutLimit = ScenarioJudge.judge(terms(FILE.replace(", harmed: 0", "")), logs, witness, List.of());
-        assertThat(withoutLimit.failures()).isEmpty();
-        assertThat(withoutLimit.notes())
-                .extracting(Finding::text)
-                .singleElement()
-                .asString()
-                .contains("no limit for `harmed`", "harmed dc-2");
     }
 
     @Test

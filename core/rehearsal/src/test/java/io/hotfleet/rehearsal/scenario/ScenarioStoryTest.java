@@ -101,6 +101,7 @@ class ScenarioStoryTest {
     void aMissedOutOfBandHotpatchIsNoted() {
         String file = """
                 servers: [web-1, web-2]
+                policy: {rings: [{name: all, share: 100%%}]}
                 %s
                 scenario: {from: 2026-11}
                 """;
@@ -131,7 +132,7 @@ class ScenarioStoryTest {
                 events:
                   - {from: 2026-11-20, for: 60d, machine: app, shutdown: true}
                   - {from: 2026-11-21, for: 60d, machine: hv, offline: true}
-                scenario: {from: 2026-11, expect: {downAtEnd: 0}}
+                scenario: {from: 2026-11, expect: {downAtEnd: 0, notUpdated: 2}}
                 """);
 
         assertThat(verdict.failures().getFirst().text())
@@ -173,7 +174,7 @@ class ScenarioStoryTest {
     void aMachineThatWasDownDoesNotShareTheLineOfAnEarlierHotpatch() {
         ScenarioVerdict verdict = run("""
                 servers: [web-1, web-2]
-                policy: {outOfBand: none}
+                policy: {outOfBand: none, rings: [{name: all, share: 100%}]}
                 events: [{whenInstalling: web-1, machine: web-1, fault: power-loss}]
                 scenario: {from: 2026-11}
                 """);

@@ -46,6 +46,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tables whose columns Hotfleet has no heading for. `~` separates rows, and Patch Tuesday is 12 January 2027.
 @Tag("thorough")
 class ColumnQuestionsTest {
+    /// So that each server gets its first window.
+    private static final String ONE_RING = "policy: {rings: [{name: all, share: 100%}]}";
+
     private static final String OS = "Windows Server 2022 Standard";
     private static final String SATURDAY = "Sat 20:00-04:00";
 
@@ -191,7 +194,8 @@ class ColumnQuestionsTest {
                 .singleElement()
                 .satisfies(question -> assertThat(question.proposed()).containsExactly("ignore=Site"));
         assertThat(questions(table("Window,Site", rows.formatted("Berlin", "Paris"))))
-                .isEmpty();
+                .map(ColumnQuestion::topic)
+                .doesNotContain(Topic.ZONE);
     }
 
     @ParameterizedTest
@@ -336,7 +340,7 @@ class ColumnQuestionsTest {
         Fleet fleet = read(table("Lifecycle", "Sunset~Retired"), Policy.DEFAULT, "ignore=Lifecycle", "leaveOut=auto");
 
         assertThat(fleet.machines()).map(Machine::name).containsExactly("srv-1");
-        assertThat(fleet.inputs().getFirst()).contains("ignored except").doesNotContain("not read");
+        assertThat(fleet.inputs().getLast()).contains("ignored except").doesNotContain("not read");
     }
 
     @Test
@@ -402,9 +406,13 @@ class ColumnQuestionsTest {
         String table = table("Remarks", "Cluster CL01~Cluster CL01");
         Policy live = read(table, Policy.DEFAULT).statedPolicy().ofNewFleet();
 
-        assertThat(open(read(table("Owner", "Jo"), live))).hasSize(1);
-        assertThat(read(table, live).statedPolicy().appliedTo(live, DeclaredPolicy.NONE))
-                .isEqualTo(live);
+        assertThat(open(FleetReader.withAllQuestions(
+                        List.of(Setups.source("more.csv", table("Owner", "Jo"))), VendorFiles.shipped(), name -> live)))
+                .hasSize(1);
+        Policy again = read(table, live).statedPolicy().appliedTo(live, DeclaredPolicy.NONE);
+        assertThat(TableFindings.of(again.tables()).held()).isEmpty();
+        assertThat(read(table, again).statedPolicy().appliedTo(again, DeclaredPolicy.NONE))
+                .isEqualTo(again);
         assertThat(open(read(table, live))).flatMap(ColumnQuestion::proposed).containsExactly("partnerNotes=Remarks");
         assertThat(open(read(table, live, "partnerNotes=Remarks"))).isEmpty();
         assertThat(read(table, live, "partnerNotes=Remarks").related()).containsExactlyInAnyOrder("srv-1", "srv-2");
@@ -603,9 +611,12 @@ class ColumnQuestionsTest {
                 .collect(Collectors.joining("\n", "Name,OS," + headings + "\n", "\n"));
     }
 
+    /// As the set-up reads it, which leaves every question open.
     private static Fleet read(String table, Policy live, String... choices) {
-        return FleetReader.forLiveFleet(
-                List.of(Setups.source("servers.csv", table, choices)), VendorFiles.shipped(), name -> live);
+        return FleetReader.withAllQuestions(
+                List.of(Setups.source("fleet.yaml", ONE_RING), Setups.source("servers.csv", table, choices)),
+                VendorFiles.shipped(),
+                name -> live);
     }
 
     private static Fleet answered(String table) {

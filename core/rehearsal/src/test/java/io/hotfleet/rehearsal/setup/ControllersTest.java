@@ -61,19 +61,19 @@ class ControllersTest {
     }
 
     @Test
-    void labelsUnderAnUnknownHeadingCountOnlyAfterAnAnswer() {
+    void labelsUnderAnUnknownHeadingCountUnlessTheyAreDeclined() {
         Source table = table(
                 "Kind",
                 IntStream.rangeClosed(1, 300).mapToObj(i -> "s" + i + (i > 280 ? "=Domain Controller" : "=App " + i)));
 
-        assertThat(FleetReader.read(List.of(table)).groups()).isEmpty();
+        assertThat(FleetReader.read(List.of(table.with(List.of("ignore=Kind")))).groups())
+                .isEmpty();
         assertThat(ANSWERS.propose(List.of(table), Setups.context(Optional.empty()))
-                        .questions())
+                        .mapping()
+                        .guesses())
                 .flatMap(ColumnQuestion::proposed)
                 .containsExactly("partnerNotes=Kind");
-        assertThat(FleetReader.read(List.of(table.with(List.of("partnerNotes=Kind"))))
-                        .related())
-                .hasSize(20);
+        assertThat(FleetReader.read(List.of(table)).related()).hasSize(20);
     }
 
     @Test
@@ -81,7 +81,8 @@ class ControllersTest {
         Source table = table("Notes", Stream.of("ad1=Domain Controller", "w1=Partner of w2", "w2="));
 
         assertThat(ANSWERS.propose(List.of(table), Setups.context(Optional.empty()))
-                        .questions())
+                        .mapping()
+                        .guesses())
                 .singleElement()
                 .satisfies(question -> assertThat(question.example()).contains("w2", "ad1"));
     }

@@ -148,7 +148,10 @@ class ConvergenceTest {
                         proposal.groups(),
                         fleet.machines(),
                         fleet.clusters(),
-                        fleet.groups(),
+                        // The disguise hides which servers are for tests, so more of them get proposals.
+                        fleet.groups().stream()
+                                .filter(group -> !group.name().startsWith("names."))
+                                .toList(),
                         fleet.policy().allPlacements(),
                         fleet.policy().orders())
                 .flatMap(List::stream)

@@ -55,8 +55,7 @@ class FleetSetupTest {
                         List.of(Source.of(Path.of("../../cli/src/main/resources/io/hotfleet/cli/command/fleet.yaml"))))
                 .policy();
 
-        assertThat(fleet.policy().rings().subList(1, 3))
-                .isEqualTo(example.rings().subList(1, 3));
+        assertThat(fleet.policy().rings().subList(1, 3)).isEqualTo(Policy.DEFAULT_RINGS);
         assertThat(PolicySetting.ALL)
                 .filteredOn(setting -> !setting.key().matches("rings|zone|schedules|ringWindows|tables"))
                 .allSatisfy(setting ->

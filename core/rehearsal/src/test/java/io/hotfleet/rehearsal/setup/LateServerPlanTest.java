@@ -21,26 +21,20 @@ class LateServerPlanTest {
         assertThat(night(plan, "2026-10-24")).containsExactly("file-1", "file-2");
         assertThat(named(plan, DiagnosticCode.PLAN_RING_OVERTAKEN)).containsExactly("rds-4");
         assertThat(named(plan, DiagnosticCode.RINGS_LOSE_RELEASES)).allMatch(name -> name.startsWith("rds"));
-        assertThat(named(plan, DiagnosticCode.PLAN_WAITS_FOR_LATE_RING)).isEmpty();
     }
 
     @Test
-    void aPlanThatWaitsAdvisesTheSetting() {
+    void aStatedWaitCostsTheLaterRingItsMonth() {
         UpdatePlan plan = october(4, "wait");
 
         assertThat(night(plan, "2026-11-28")).containsExactly("file-1", "file-2");
-        assertThat(named(plan, DiagnosticCode.PLAN_WAITS_FOR_LATE_RING)).containsExactly("file-1", "file-2");
     }
 
     @Test
-    void itIsNotAdvisedWhereItWouldNotHelp() {
+    void aRingThatIsHalfLateIsNotPassed() {
         assertThat(night(october(6, "continue"), "2026-10-24")).isEmpty();
         assertThat(named(october(6, "continue"), DiagnosticCode.RINGS_LOSE_RELEASES))
                 .contains("file-1");
-        assertThat(named(october(6, "wait"), DiagnosticCode.PLAN_WAITS_FOR_LATE_RING))
-                .isEmpty();
-        assertThat(named(october(3, "wait"), DiagnosticCode.PLAN_WAITS_FOR_LATE_RING))
-                .isEmpty();
     }
 
     private static UpdatePlan october(int members, String whenLate) {

@@ -80,7 +80,6 @@ class LongestMonthTest {
         Policy policy = fleet(table).policy();
 
         assertThat(policy.rings()).map(Policy.Ring::name).containsExactly("Test", "Round-1+Round-2");
-        assertThat(policy.rings().getFirst().soakMinutes()).isEqualTo(1_440);
         assertThat(nights(table)).containsAllEntriesOf(Map.of("lab", 14, "erp1", 17, "app1", 18, "erp7", 24));
         assertThat(propose(table).groups())
                 .map(SetupProposal.PatchGroup::name)
@@ -133,7 +132,8 @@ class LongestMonthTest {
 
     @Test
     void aWindowThatLosesReleasesHasOnlyTheRemedyOfThatWarning() {
-        String table = HEAD + rows("db#,Live,3rd Sat 21:00-03:00,dbs,,", 5) + rows("fs#,Live,Sun 21:00-03:00,fss,,", 5);
+        String table =
+                HEAD + rows("db#,Live,3rd Sat 21:00-03:00,dbs,,", 12) + rows("fs#,Live,Sun 21:00-03:00,fss,,", 5);
 
         assertThat(propose(table).diagnostics().getFirst().message()).containsPattern("change the window .*saturday");
         assertThat(notes(table))
@@ -157,7 +157,7 @@ class LongestMonthTest {
     /// The clocks go forward in the night of 27 March 2027, which then has five hours.
     @Test
     void aDelayInOneLaterMonthIsFound() {
-        assertThat(notes(HEAD + rows("db#,Live,4th Sat 22:00-04:00,dbs,,", 4)))
+        assertThat(notes(HEAD + rows("db#,Live,4th Sat 22:00-04:00,dbs,,", 9)))
                 .anyMatch(note -> note.contains("in 1 of the next twelve months"))
                 .anyMatch(note -> note.matches("Updated on 24 Apr 2027.* instead of 27 Mar 2027.*"))
                 .noneMatch(note -> note.contains("no server misses"));

@@ -10,6 +10,7 @@ import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.merge.OmittedFacts;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import java.util.List;
@@ -116,7 +117,8 @@ class MappedExportsTest {
     }
 
     private static Fleet applied(Source table, Policy live) {
-        return FleetReader.forLiveFleet(List.of(table), VendorFiles.shipped(), name -> live, true);
+        return FleetReader.forLiveFleet(
+                List.of(table), VendorFiles.shipped(), name -> live, true, OmittedFacts.UNKNOWN);
     }
 
     private static List<String> names(Fleet fleet) {

@@ -12,6 +12,7 @@ import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.reader.FleetReader;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
@@ -36,28 +37,28 @@ class ProposedGroupsTest {
     private static final String WIKI = "app.Wiki.web-server";
 
     @Test
-    void eachApplicationsWebServersTakeTurnsOnceTheProposalsAreAccepted() {
+    void eachApplicationsWebServersTakeTurns() {
         SetupProposal proposal = accepting(PAIRS);
         Fleet fleet = Setups.fleet(proposal, PAIRS);
 
         assertThat(lines(proposal))
                 .containsExactly(
-                        "accepted group " + STORE + ": store-a1, store-x7 (application Store, role web-server)",
-                        "accepted group " + WIKI + ": wiki1, wiki2 (application Wiki, role web-server)");
+                        "proposed group " + STORE + ": store-a1, store-x7 (application Store, role web-server)",
+                        "proposed group " + WIKI + ": wiki1, wiki2 (application Wiki, role web-server)");
         assertThat(general(fleet)).allMatch(group -> GroupLimits.PROPOSAL.equals(group.initial()));
         assertThat(overlap(fleet, "store-a1", "store-x7")).isFalse();
         assertThat(overlap(fleet, "wiki1", "wiki2")).isFalse();
     }
 
     @Test
-    void withoutAnAnswerNoGroupIsAdded() {
-        SetupProposal proposal = Setups.propose(setup(false, List.of()), PAIRS);
-        Fleet fleet = Setups.fleet(proposal, PAIRS);
+    void proposalsApplyWithoutAnAnswerAndWithoutTheSetUp() {
+        SetupProposal proposal = Setups.propose(setup(List.of()), PAIRS);
 
-        assertThat(proposal.proposedGroups()).hasSize(2).allMatch(GroupProposal::awaitsAcceptance);
         assertThat(proposal.fleetFile()).doesNotContain("proposals", "application");
-        assertThat(general(fleet)).isEmpty();
-        assertThat(overlap(fleet, "wiki1", "wiki2")).isTrue();
+        assertThat(overlap(Setups.fleet(proposal, PAIRS), "wiki1", "wiki2")).isFalse();
+        assertThat(general(FleetReader.read(List.of(Setups.source("servers.csv", PAIRS)))))
+                .map(MachineGroup::name)
+                .contains(STORE, WIKI);
     }
 
     @Test
@@ -65,7 +66,7 @@ class ProposedGroupsTest {
         SetupProposal proposal = accepting(PAIRS, "declineGroup=" + STORE);
         String third = "wiki3,Win2025,Wiki,Web server,Round 2,Sun 21:00-03:00\n";
 
-        assertThat(proposal.fleetFile()).contains(STORE, WIKI).doesNotContain("wiki1");
+        assertThat(proposal.fleetFile()).contains(STORE).doesNotContain(WIKI, "wiki1");
         assertThat(general(Setups.fleet(proposal, PAIRS.replace("wiki1", "pages") + third)))
                 .singleElement()
                 .satisfies(group -> assertThat(group.machines()).containsExactly("pages", "wiki2", "wiki3"));
@@ -78,11 +79,12 @@ class ProposedGroupsTest {
 
     @Test
     void aGroupOfSimilarNamesStaysWhenALaterTableDescribesItsServers() {
-        SetupProposal proposal = accepting("Name,OS\nweb1,Win2025\nweb2,Win2025\n");
+        SetupProposal proposal = accepting("Name,OS\nweb1,Win2025\nweb2,Win2025\n", "acceptGroup=names.web");
         String described = "Name,OS,Role,Application\nweb1,Win2025,Web,Shop\nweb2,Win2025,Web,Shop\n";
 
         for (String table : List.of(described, described + "web3,Win2025,Web,HR\nweb4,Win2025,Web,HR\n")) {
             assertThat(general(Setups.fleet(proposal, table)))
+                    .filteredOn(group -> group.machines().contains("web1"))
                     .singleElement()
                     .satisfies(group -> assertThat(group.machines()).containsExactly("web1", "web2"));
         }
@@ -90,7 +92,7 @@ class ProposedGroupsTest {
 
     @Test
     void keepApartStillJoinsAllServersOfARole() {
-        SetupProposal proposal = Setups.propose(setup(true, List.of("web-server")), PAIRS);
+        SetupProposal proposal = Setups.propose(setup(List.of("web-server")), PAIRS);
 
         assertThat(proposal.proposedGroups()).isEmpty();
         assertThat(general(Setups.fleet(proposal, PAIRS))).singleElement().satisfies(group -> {
@@ -126,7 +128,7 @@ class ProposedGroupsTest {
                 .map(row -> "Win2025," + row + ",".repeat(4 - row.split(",", -1).length))
                 .collect(Collectors.joining("\n", "OS,Name,Role,Application,Environment\n", "\n"));
 
-        SetupProposal proposal = Setups.propose(setup(true, List.of()), table);
+        SetupProposal proposal = Setups.propose(setup(List.of()), table);
 
         assertThat(general(Setups.fleet(proposal, table)).stream()
                         .map(group -> String.join(" ", group.machines()).replace(".a.test", ""))
@@ -146,8 +148,8 @@ class ProposedGroupsTest {
 
         assertThat(lines(proposal))
                 .containsExactly(
-                        "accepted group names.ca.corp.example: ca1, ca2 (similar names)",
-                        "accepted group names.ca.dmz.example: ca3, ca4 (similar names)");
+                        "proposed group names.ca.corp.example: ca1, ca2 (similar names)",
+                        "proposed group names.ca.dmz.example: ca3, ca4 (similar names)");
     }
 
     @Test
@@ -170,7 +172,7 @@ class ProposedGroupsTest {
 
         assertThat(lines(proposal))
                 .containsExactly(
-                        "accepted group names.long: long1, long2 (similar names)",
+                        "proposed group names.long: long1, long2 (similar names)",
                         "possible group names.short: short1, short2 (similar names, but taking turns costs a server its window)");
     }
 
@@ -194,18 +196,19 @@ class ProposedGroupsTest {
         assertThat(general(Setups.fleet(accepting(table, "neverTogether=Load balancer pool"), table)))
                 .map(MachineGroup::limits)
                 .containsExactly(GroupLimits.NONE);
-        assertThat(general(Setups.fleet(Setups.propose(setup(false, List.of()), table), table)))
-                .isEmpty();
+        assertThat(general(Setups.fleet(Setups.propose(setup(List.of()), table), table)))
+                .map(MachineGroup::limits)
+                .containsExactly(GroupLimits.POOL);
         assertThat(accepting("Name,OS,Pool\nnorth,Win2025,xen\nsouth,Win2025,xen\n")
                         .proposedGroups())
                 .isEmpty();
     }
 
     private static SetupProposal accepting(String table, String... choices) {
-        return Setups.accepting(setup(true, List.of()), Setups.source("servers.csv", table, choices));
+        return Setups.accepting(setup(List.of()), Setups.source("servers.csv", table, choices));
     }
 
-    private static FleetSetup setup(boolean acceptsGroups, List<String> rolesApart) {
+    private static FleetSetup setup(List<String> rolesApart) {
         return new FleetSetup(
                 "f",
                 "UTC",
@@ -216,7 +219,7 @@ class ProposedGroupsTest {
                 false,
                 HotpatchAnswer.NO,
                 null,
-                new ServiceAnswers(List.of(), rolesApart, acceptsGroups));
+                new ServiceAnswers(List.of(), rolesApart));
     }
 
     private static List<String> lines(SetupProposal proposal) {

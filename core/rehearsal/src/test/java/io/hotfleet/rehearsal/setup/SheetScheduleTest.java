@@ -168,7 +168,7 @@ class SheetScheduleTest {
     void serverWithoutAWindowFollowsItsGroup() {
         String table = sheet("t1,Test,Wed 10:00-12:00\np1,Prod,Sat 22:00-04:00\np2,Prod,\n");
 
-        assertThat(starts(table)).containsEntry("p2", "16T22:00");
+        assertThat(starts(table)).containsEntry("p2", "16T23:03");
         assertThat(notes(table))
                 .anyMatch(note -> note.startsWith("Servers without a window get that of their ring Prod"));
     }

@@ -321,16 +321,18 @@ class TableMappingTest {
                 "Zq~hv1;Win2019;CL1~hv2;Win2019;CL1~sql1;Win2019;CL2~sql2;Win2019;CL2",
                 "Zq~hv1;Win2019;CL1~hvx;Win2019;CL1~sql1;Win2019;"
             })
-    void clustersUnderAnUnknownHeadingAreAskedAboutAndKeptApart(String rows) {
+    void clustersUnderAnUnknownHeadingAreKeptApart(String rows) {
         Source table = rows("Name;OS;" + rows);
         SetupProposal open = ANSWERS.propose(List.of(table), Setups.context(Optional.empty()));
         Fleet fleet = accepted(table);
 
         assertThat(open.fleetFile()).isNotNull();
-        assertThat(open.questions()).map(ColumnQuestion::topic).containsExactly(ColumnQuestion.Topic.DOUBTFUL_CLUSTER);
+        assertThat(open.mapping().guesses())
+                .map(ColumnQuestion::topic)
+                .containsExactly(ColumnQuestion.Topic.DOUBTFUL_CLUSTER);
         assertThat(FleetReader.read(List.of(table)).diagnostics())
                 .map(Diagnostic::code)
-                .contains(DiagnosticCode.COLUMN_QUESTION);
+                .contains(DiagnosticCode.COLUMN_KEEPS_APART);
         assertThat(Setups.accepting(ANSWERS, table)
                         .mapping()
                         .tables()

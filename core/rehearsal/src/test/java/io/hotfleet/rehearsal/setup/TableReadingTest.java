@@ -421,7 +421,7 @@ class TableReadingTest {
     }
 
     private static Fleet later(Policy live, String table, String... choices) {
-        return FleetReader.forLiveFleet(
+        return FleetReader.withAllQuestions(
                 List.of(Setups.source("later.csv", table, choices)), VendorFiles.shipped(), name -> live);
     }
 }

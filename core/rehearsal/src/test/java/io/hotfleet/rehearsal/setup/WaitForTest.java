@@ -91,7 +91,8 @@ class WaitForTest {
 
     @Test
     void storedLevelsStayUntilATableReplacesThem() {
-        Policy first = applied(Policy.DEFAULT, TWO_APPLICATIONS);
+        Policy first = applied(
+                Policy.DEFAULT.with(PolicySetting.RINGS, List.of(new Policy.Ring("all", 100, 0))), TWO_APPLICATIONS);
         String ring = first.ringName(0);
         TableFindings levels = new TableFindings(
                 Map.of(),

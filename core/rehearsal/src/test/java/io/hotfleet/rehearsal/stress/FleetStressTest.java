@@ -206,18 +206,13 @@ class FleetStressTest {
         assertThat(subject.minutesAtRisk()).isEqualTo(4 * 8);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            policy: {failureGate: auto}              | false | true
-            order: [{first: ["*-2"], then: ["*-1"]}] | false | false
-            events: []                               | true  | false
-            """)
-    void controllersThatAreKnownByTheirRoleAreASubject(String line, boolean restartTogether, boolean isPair) {
-        Subject subject = only("servers: [{name: [ad-1, ad-2], roles: [domain-controller]}]\n" + line);
+    @Test
+    void controllersThatAreKnownByTheirRoleAreASubject() {
+        Subject subject = only("servers: [{name: [ad-1, ad-2], roles: [domain-controller]}]");
 
         assertThat(subject.name()).isEqualTo("domain-controllers");
-        assertThat(subject.pair()).isEqualTo(isPair);
-        assertThat(subject.stoppedByPatching()).isEqualTo(restartTogether);
+        assertThat(subject.pair()).isTrue();
+        assertThat(subject.stoppedByPatching()).isFalse();
         assertEvidence(subject.failure());
     }
 

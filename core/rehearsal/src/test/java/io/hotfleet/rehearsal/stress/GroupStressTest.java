@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which groups are services, and what their limits mean for a verdict.
 class GroupStressTest {
-    private static final String CAREFUL = "policy: {failureGate: auto, healthFindings: hold, clusterSoak: 30m}\n";
+    private static final String ONE_RING = "policy: {rings: [{name: all, share: 100%}], clusterSoak: 30m}\n";
     private static final String QUEUES = """
             servers: [{name: q-a, runsOn: vh-a}, {name: q-b, runsOn: vh-b}, {name: q-c, runsOn: vh-c}]
             neverTogether: [{name: queues, machines: [q-a, q-b, q-c]%s}]
@@ -32,7 +32,7 @@ class GroupStressTest {
 
     @Test
     void threeMembersSurviveOnlyOnTheAssumptionThatOneIsEnough() {
-        StressReport report = run(CAREFUL + QUEUES.formatted(""));
+        StressReport report = run(ONE_RING + QUEUES.formatted(""));
 
         assertThat(report.subjects().getFirst().survives()).isTrue();
         assertThat(assumed(report.subjects().getFirst())).contains("one-member");
@@ -41,7 +41,7 @@ class GroupStressTest {
 
     @Test
     void threeMembersThatNeedTwoAreAtRiskDuringEachRestart() {
-        Subject queues = only(CAREFUL + QUEUES.formatted(", minAvailable: 2"));
+        Subject queues = only(ONE_RING + QUEUES.formatted(", minAvailable: 2"));
 
         assertThat(queues.passes()).isFalse();
         assertThat(queues.failsWithoutPatching()).isFalse();
@@ -53,7 +53,7 @@ class GroupStressTest {
 
     @Test
     void aFurtherMemberRaisesAMinimumThatIsAShare() {
-        assertThat(only(CAREFUL + QUEUES.formatted(", minAvailable: 60%"))
+        assertThat(only(ONE_RING + QUEUES.formatted(", minAvailable: 60%"))
                         .addedMachines()
                         .text())
                 .startsWith("add 2 members");
@@ -61,7 +61,7 @@ class GroupStressTest {
 
     @Test
     void anUpdateThatStopsTheServiceIsTriedAndTheLimitCoversOnlyCrashes() {
-        StressReport report = run(CAREFUL + """
+        StressReport report = run(ONE_RING + """
                 servers: [login-a, login-b]
                 neverTogether: [{name: logins, machines: [login-a, login-b]}]
                 """);
@@ -80,7 +80,7 @@ class GroupStressTest {
     @ParameterizedTest
     @CsvSource({"web-5 web-6 web-7, false", "web-2 web-5 web-7, false", "web-5 web-6, true"})
     void anyMembersMayRestartTogetherWhileAHostFails(String onOneHost, boolean survives) {
-        Subject web = only(CAREFUL + """
+        Subject web = only(ONE_RING + """
                 servers: ["web-[1-7]"]
                 neverTogether: [{name: web, machines: ["web-[1-7]"], maxUnavailable: 3, minAvailable: 2}]
                 failsTogether: [{name: shelf, machines: [%s]}]
@@ -114,7 +114,7 @@ class GroupStressTest {
 
     @Test
     void aProposedGroupIsNamedWithItsHostButIsNoService() {
-        StressReport report = run(CAREFUL + """
+        StressReport report = run(ONE_RING + """
                 servers:
                   - {name: [shop-a, shop-b, hr-a, print], runsOn: vh-a}
                   - {name: hr-b, runsOn: vh-b}
@@ -137,7 +137,7 @@ class GroupStressTest {
     @ParameterizedTest
     @CsvSource({"twin, db-1 db-2", "named-like-controllers, x y", "doubtful-cluster.main, x y"})
     void aGroupThatIsNoServiceIsOnlyInTheJson(String name, String members) {
-        StressReport report = run(CAREFUL + """
+        StressReport report = run(ONE_RING + """
                 servers: [{name: [x, y], runsOn: vh-a}]
                 clusters: [{name: db, nodes: 2, witness: cloud}]
                 neverTogether: [{name: %s, machines: [%s]}]

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Verdicts, assumptions and remedies for services whose members are virtual.
 class HostedServicesStressTest {
-    private static final String CAREFUL = "policy: {failureGate: auto, healthFindings: hold, clusterSoak: 30m}\n";
+    private static final String ONE_RING = "policy: {rings: [{name: all, share: 100%}], clusterSoak: 30m}\n";
     private static final String THREE_GUESTS = """
             clusters:
               - {name: hv, nodes: %d, witness: disk}
@@ -57,11 +57,12 @@ class HostedServicesStressTest {
     @ParameterizedTest
     @CsvSource({"ad, 30", "hv, 94"})
     void aCrashIsSurvivedUntilItsLimitAndNoLonger(String name, long limit) {
-        String file = CAREFUL + "assumptions: {hotpatchInstall: {fixed: 2m}}\n"
+        String file = ONE_RING + "assumptions: {hotpatchInstall: {fixed: 2m}}\n"
                 + (name.equals("hv")
                         ? "clusters: [{name: hv, nodes: 4, witness: cloud}]\n"
                         : "servers: ['ad-[1-3]']\nneverTogether: [{name: ad, machines: ['ad-[1-3]']}]\n");
-        String scenario = DEFAULTS + file + "scenario: {from: 2026-11, faulty: ['KB5131077:boot-loop+%dm']}";
+        String scenario = DEFAULTS + file.replace("%", "%%")
+                + "scenario: {from: 2026-11, faulty: ['KB5131077:boot-loop+%dm'], expect: {harmed: 4}}";
 
         Subject subject = only(file);
 
@@ -73,7 +74,7 @@ class HostedServicesStressTest {
     @ParameterizedTest
     @ValueSource(strings = {"sunday", "saturday"})
     void aDrainJoinsGuestsWhereEveryNodeHasOne(String day) {
-        Subject db = subject(run(CAREFUL + THREE_GUESTS.formatted(3, day)), "db");
+        Subject db = subject(run(ONE_RING + THREE_GUESTS.formatted(3, day)), "db");
 
         assertThat(db.survives()).isFalse();
         assertThat(db.minutesAtRisk()).isPositive();
@@ -89,7 +90,7 @@ class HostedServicesStressTest {
     @CsvSource({"3, false", "4, true"})
     void guestsOnUnknownNodesNeedASpareOne(int nodes, boolean survives) {
         Subject db =
-                subject(run(CAREFUL + THREE_GUESTS.formatted(nodes, "sunday").replaceAll("hv-\\d", "hv")), "db");
+                subject(run(ONE_RING + THREE_GUESTS.formatted(nodes, "sunday").replaceAll("hv-\\d", "hv")), "db");
 
         assertThat(db.survives()).isEqualTo(survives);
         assertThat(assumed(db)).contains("separate-hosts");
@@ -110,7 +111,7 @@ class HostedServicesStressTest {
 
     @Test
     void aSpareNodeHelpsOnlyWithAntiAffinity() {
-        StressReport report = run(CAREFUL + THREE_GUESTS.formatted(4, "sunday"));
+        StressReport report = run(ONE_RING + THREE_GUESTS.formatted(4, "sunday"));
 
         assertThat(report.passes()).isTrue();
         assertThat(assumed(subject(report, "db"))).containsExactly("anti-affinity");
@@ -148,6 +149,7 @@ class HostedServicesStressTest {
                   - {name: erp, window: "saturday 21:45-04:00 UTC"}
                 neverTogether: [{name: web, machines: ["web-[1-3]"]}]
                 order: [{first: [erp], then: [web-3]}]
+                policy: {rings: [{name: all, share: 100%}], clusterSoak: 0m, otherUpdates: report}
                 assumptions: {cumulativeInstall: {fixed: 25m}, restart: {fixed: 8m}}
                 """;
 
@@ -168,7 +170,7 @@ class HostedServicesStressTest {
 
     @Test
     void hostsThatAnotherGuestDelaysStillTakeTurns() {
-        String file = CAREFUL + """
+        String file = ONE_RING + """
                 servers:
                   - {name: ad-1, runsOn: left}
                   - {name: ad-2, runsOn: middle}
@@ -210,7 +212,7 @@ class HostedServicesStressTest {
 
     @Test
     void movingOneNodeMakesAPairAndTheClusterSharesItsLine() {
-        StressReport report = run(CAREFUL + """
+        StressReport report = run(ONE_RING + """
                 clusters: [{name: db, nodes: 2, witness: cloud, availabilityGroups: [orders]}]
                 failsTogether: [{name: esx-7, machines: [db-1, db-2]}]
                 """);
@@ -285,7 +287,7 @@ class HostedServicesStressTest {
 
     @Test
     void aHeldHostIsNamedWithTheServiceThatHoldsIt() {
-        assertThat(only(CAREFUL
+        assertThat(only(ONE_RING
                                 + "servers: [{name: [h1, h2], roles: [hyper-v]}, {name: [a, b], roles: [domain-controller], runsOn: h1}]")
                         .heldHosts())
                 .containsExactly("h1");
@@ -293,7 +295,7 @@ class HostedServicesStressTest {
 
     @Test
     void aPairWhoseWitnessHostAddsToItsRiskGetsTheFreeRemedy() {
-        Subject subject = only(CAREFUL + "servers: [share]\nclusters: [{name: db, nodes: 2, witnessHost: share}]");
+        Subject subject = only(ONE_RING + "servers: [share]\nclusters: [{name: db, nodes: 2, witnessHost: share}]");
 
         assertThat(subject.pair()).isTrue();
         assertThat(subject.failure().text()).contains("while share restarts");

@@ -123,7 +123,6 @@ final class VirtualEstate {
                 cluster.put("witness", "cloud");
                 cluster.remove("witnessHost");
             }
-            case STRESS_GROUP -> groups.add(fields("name", subject, "machines", names(words.getFirst())));
             case STRESS_ORDER -> order.add(fields("first", names(words.getFirst()), "then", names(words.getLast())));
             default -> throw new AssertionError("no free remedy: " + remedy);
         }

@@ -217,12 +217,11 @@ class AttachedLoop {
         private void beat(Present present, List<Shard> own) {
             AttachedFeed.Managed managed = feed.fleet(id);
             if (managed.simulated()) {
-                boolean offersOthers = managed.definition().policy().otherUpdates() != null;
                 List<Hosting> placed =
                         hosts(present.fleet(), managed.definition().policy());
-                if (withOthers != offersOthers || !placed.equals(hosts)) {
+                if (!withOthers || !placed.equals(hosts)) {
                     hosts = placed;
-                    withOthers = offersOthers;
+                    withOthers = true;
                     wake();
                 }
                 own.forEach(share -> presence.sendHeartbeats(present, share));

@@ -70,7 +70,7 @@ class ShareTurns {
 
     /// Has a share's nodes report everything up to the present.
     ///
-    /// @param withOthers whether the nodes are offered .NET, which needs `otherUpdates` in the policy
+    /// @param withOthers whether the nodes are offered .NET, as those of a simulated fleet are
     Progress take(Present present, Held held, Memory memory, boolean withOthers, List<Hosting> hosts) {
         // Any other fleet lives for ever, and most of its turns concern few nodes.
         if (present.fleet().script().isEmpty()) {

@@ -16,7 +16,6 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A failover cluster as it is entered.
 ///
-/// @param witness none | disk | file-share | cloud
 /// @param clusteredRoles absent: one generic role a node
 /// @param withoutVote those of the nodes whose NodeWeight is 0; null for none
 @JsonBody
@@ -24,7 +23,10 @@ public record ClusterBody(
         @Schema(required = true, pattern = HostName.SPELLING)
         String cluster,
 
-        @Schema(enumeration = {"none", "disk", "file-share", "cloud"})
+        @Schema(
+                enumeration = {"none", "disk", "file-share", "cloud", "unknown"},
+                description =
+                        "If absent, the stored value is kept, which is unknown for a new cluster of a real fleet. A node's agent reports it.")
         String witness,
 
         List<ClusteredRole> clusteredRoles,
@@ -51,7 +53,7 @@ public record ClusterBody(
                         + " for a new cluster.")
         Boolean dynamicQuorum)
         implements BodyRules, AuditedItem {
-    private static final List<String> WITNESSES = List.of("none", "disk", "file-share", "cloud");
+    private static final List<String> WITNESSES = List.of("none", "disk", "file-share", "cloud", "unknown");
     private static final int ROLES_MAX = ClusteredRole.COUNT_MAX;
 
     @Override

@@ -49,23 +49,24 @@ public record FleetBody(
         faults.throwIfAny();
         List<Release> rows = ReleaseOverlay.read(releases, "/releases");
         return new FleetDefinition(
-                strategy,
-                null,
-                null,
-                seed,
-                policy,
-                assumptions == null ? null : assumptions.ofLiveFleet(),
-                rows,
-                clock,
-                heartbeatSeconds,
-                rebootTimeoutSeconds);
+                        strategy,
+                        null,
+                        null,
+                        seed,
+                        policy,
+                        assumptions == null ? null : assumptions.ofLiveFleet(),
+                        rows,
+                        clock,
+                        heartbeatSeconds,
+                        rebootTimeoutSeconds)
+                .guarded();
     }
 
     private void checkTimes(Faults faults) {
         silence(faults, "/heartbeatSeconds", heartbeatSeconds);
         silence(faults, "/rebootTimeoutSeconds", rebootTimeoutSeconds);
-        if (rebootTimeoutSeconds != null && heartbeatSeconds == null) {
-            faults.add("/rebootTimeoutSeconds", "requires heartbeatSeconds");
+        if (rebootTimeoutSeconds != null && heartbeatSeconds == null && clock != null) {
+            faults.add("/rebootTimeoutSeconds", "requires heartbeatSeconds in a fleet with a clock");
         }
         if (clock != null && clock.factor() != null && !FleetClock.bears(clock.factor())) {
             faults.add("/clock/factor", "%s is not between 0 and %,d".formatted(clock.factor(), (long)

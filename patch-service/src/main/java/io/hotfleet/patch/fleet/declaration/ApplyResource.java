@@ -163,7 +163,7 @@ class ApplyResource {
 
         @Override
         public DeclarationResult apply(FleetId fleet, Declaration declaration, boolean prune) {
-            return declarations.put(fleet, prune, checked(declaration), headers);
+            return declarations.put(fleet, prune, /* anyTime= */ true, checked(declaration), headers);
         }
 
         private DeclarationBody checked(Declaration declaration) {

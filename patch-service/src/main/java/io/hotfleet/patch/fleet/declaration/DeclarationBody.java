@@ -69,7 +69,6 @@ record DeclarationBody(
         implements BodyRules {
 
     static final int MACHINES_MAX = 100_000;
-    private static final int REAL_HEARTBEAT_SECONDS = 300;
     private static final int SIMULATED_HEARTBEAT_SECONDS = 60;
 
     DeclarationBody {
@@ -252,18 +251,19 @@ record DeclarationBody(
 
     FleetDefinition ofNewFleet() {
         return new FleetDefinition(
-                Strategy.HOTPATCH,
-                null,
-                null,
-                seed,
-                policy.ofNewFleet(),
-                assumptions,
-                simulation == null ? null : ReleaseOverlay.read(simulation.releases(), "/simulation/releases"),
-                simulation == null
-                        ? null
-                        : new FleetDefinition.Pace(simulation.at(), simulation.factor(), simulation.practice()),
-                heartbeatSeconds(),
-                null);
+                        Strategy.HOTPATCH,
+                        null,
+                        null,
+                        seed,
+                        policy.ofNewFleet(),
+                        assumptions,
+                        simulation == null ? null : ReleaseOverlay.read(simulation.releases(), "/simulation/releases"),
+                        simulation == null
+                                ? null
+                                : new FleetDefinition.Pace(simulation.at(), simulation.factor(), simulation.practice()),
+                        simulatedHeartbeatSeconds(),
+                        null)
+                .guarded();
     }
 
     /// The end of a scenario; null for any other fleet.
@@ -273,11 +273,22 @@ record DeclarationBody(
     }
 
     /// Real time says nothing about the nodes of a scenario, so they send no heartbeats.
-    private @Nullable Integer heartbeatSeconds() {
-        if (stepsUntil() != null) {
-            return null;
+    private @Nullable Integer simulatedHeartbeatSeconds() {
+        return simulation == null || stepsUntil() != null ? null : SIMULATED_HEARTBEAT_SECONDS;
+    }
+
+    /// The machines that have no window, and are not in a cluster that has one.
+    List<String> withoutWindow() {
+        Map<String, Boolean> clusterHasWindow = new HashMap<>();
+        members.clusters().forEach(cluster -> cluster.nodes()
+                .forEach(node -> clusterHasWindow.put(node, cluster.window() != null)));
+        List<String> names = new ArrayList<>();
+        for (DeclaredGroup group : members.machines()) {
+            group.names().stream()
+                    .filter(name -> !clusterHasWindow.getOrDefault(name, group.window() != null))
+                    .forEach(names::add);
         }
-        return simulation == null ? REAL_HEARTBEAT_SECONDS : SIMULATED_HEARTBEAT_SECONDS;
+        return names;
     }
 
     FleetDeclaration declaration(boolean prune) {

@@ -29,9 +29,11 @@ import org.jspecify.annotations.NullMarked;
 class DeclarationResource {
 
     private final JointDeclaration service;
+    private final DeclarationService fleets;
     private final CurrentCaller caller;
 
-    DeclarationResource(JointDeclaration service, CurrentCaller caller) {
+    DeclarationResource(JointDeclaration service, DeclarationService fleets, CurrentCaller caller) {
+        this.fleets = fleets;
         this.service = service;
         this.caller = caller;
     }
@@ -46,8 +48,10 @@ class DeclarationResource {
     public DeclarationResult put(
             @PathParam("fleet") FleetId fleet,
             @RestQuery("prune") boolean prune,
+            @RestQuery("anyTime") boolean anyTime,
             @NotNull DeclarationBody body,
             @Context HttpHeaders headers) {
+        fleets.requireWindows(fleet, body, anyTime);
         return service.apply(new JointDeclaration.Call(
                 fleet,
                 body,

@@ -13,6 +13,7 @@ import io.hotfleet.domain.apply.NextUpdate;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.FleetClock;
@@ -28,6 +29,7 @@ import io.hotfleet.patch.fleet.StepTables;
 import io.hotfleet.patch.fleet.body.FleetBody;
 import io.hotfleet.patch.fleet.registry.FleetService;
 import io.hotfleet.patch.fleet.registry.FleetTables;
+import io.hotfleet.patch.fleet.registry.NewMachineWindows;
 import io.hotfleet.patch.planner.store.BlockTables;
 import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.planner.action.Holds;
@@ -61,6 +63,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -115,6 +118,26 @@ class DeclarationService implements FleetDifference.Spelling {
     List<String> machines(FleetId id) {
         return live.read(
                 id, in -> in.model().topology().machines().map(Member::name).toList());
+    }
+
+    /// `apply` has a check of its own, which can name the lines of the files.
+    void requireWindows(FleetId id, DeclarationBody body, boolean anyTime) {
+        if (body.simulation() != null) {
+            return;
+        }
+        Optional<Policy> before = find(id).map(found -> found.definition().policy());
+        Set<String> registered = before.isPresent() ? Set.copyOf(machines(id)) : Set.of();
+        boolean addsMachines =
+                body.members().machines().stream().anyMatch(group -> !registered.containsAll(group.names()));
+        if (addsMachines) {
+            NewMachineWindows.require(
+                    body.policy().appliedTo(before.orElse(Policy.DEFAULT), DeclaredPolicy.NONE),
+                    anyTime
+                            ? List.of()
+                            : body.withoutWindow().stream()
+                                    .filter(name -> !registered.contains(name))
+                                    .toList());
+        }
     }
 
     /// Only a preview has the next updates, because planning must not hold the fleet's lock.

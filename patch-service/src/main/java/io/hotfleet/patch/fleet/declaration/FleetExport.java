@@ -16,6 +16,7 @@ import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Roster;
+import io.hotfleet.planner.topology.StatedCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,7 +95,7 @@ final class FleetExport {
             if (nodes.size() > 1) {
                 clusters.add(cluster(cluster, nodes));
                 listed.addAll(nodes);
-                if (!cluster.witness().equals("none")) {
+                if (!Set.of("none", StatedCluster.UNKNOWN_WITNESS).contains(cluster.witness())) {
                     withWitness.add(cluster.name());
                 }
             } else {
@@ -132,7 +133,7 @@ final class FleetExport {
                 "window",
                 window(cluster.windowText()),
                 "witness",
-                cluster.witness(),
+                cluster.witness().equals(StatedCluster.UNKNOWN_WITNESS) ? null : cluster.witness(),
                 "witnessHost",
                 cluster.witness().equals("file-share") ? cluster.witnessHost() : null,
                 "storageSpacesDirect",

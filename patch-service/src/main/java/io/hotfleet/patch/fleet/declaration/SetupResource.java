@@ -142,7 +142,7 @@ class SetupResource {
                 Optional.ofNullable(ApplyRequest.given(form.pace))
                         .map(Pace::parse)
                         .orElse(null),
-                new ServiceAnswers(form.witness, form.keepApart, accepts));
+                new ServiceAnswers(form.witness, form.keepApart));
         VendorData shipped = VendorFiles.shipped();
         VendorData data = new VendorData(fleets.catalogue(), shipped.pricePlans(), shipped.images());
         List<Source> files = FleetFiles.sources(form.files, form.columns);

@@ -27,6 +27,7 @@ import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.planner.topology.StatedCluster;
 import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.topology.WitnessSource;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.ProblemException;
@@ -234,7 +235,11 @@ record Chores(FleetTransaction in, FleetPlan plan) {
         faults.throwIfAny();
         StatedCluster stated = new StatedCluster(
                 name, witness, body.clusteredRoles(), cluster.window(), cluster.nodes(), null, host, null, null);
-        change(List.of(name), members -> members.change(cluster.withSettingsOf(stated, in.minute())));
+        // Unlike a file, an operator may overrule a report until the next one.
+        RegisteredCluster edited = cluster.withWitness(
+                        cluster.witness(), cluster.witnessHost(), WitnessSource.STATED, cluster.mode(), in.minute())
+                .withSettingsOf(stated, in.minute());
+        change(List.of(name), members -> members.change(edited));
     }
 
     private @Nullable Member host(ChoreResource.MachineEdit edit) {

@@ -27,6 +27,11 @@ class FleetEditor {
         return fleets.change(id, in -> {
             Versioned.require(ifMatch, in.members().version());
             Policy policy = new Chores(in).setPolicy(stated);
+            // Whoever edits the policy has reviewed it, which ends the problem UPGRADED.
+            in.sql()
+                    .write(
+                            "update live_fleet set upgrade_notes = '{}' where fleet = $1 and upgrade_notes <> '{}'",
+                            in.fleet());
             return new Versioned<>(policy, in.members().version());
         });
     }

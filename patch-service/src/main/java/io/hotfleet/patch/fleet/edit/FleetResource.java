@@ -11,6 +11,7 @@ import io.hotfleet.patch.fleet.registry.FleetService;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.Batch;
+import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
@@ -53,9 +54,15 @@ class FleetResource {
     private final FleetQueries queries;
     private final FleetEditor editor;
     private final LicensingFleets licensing;
+    private final CurrentCaller caller;
 
     FleetResource(
-            FleetService service, FleetQueries queries, FleetEditor editor, @RestClient LicensingFleets licensing) {
+            FleetService service,
+            FleetQueries queries,
+            FleetEditor editor,
+            @RestClient LicensingFleets licensing,
+            CurrentCaller caller) {
+        this.caller = caller;
         this.licensing = licensing;
         this.service = service;
         this.queries = queries;
@@ -68,10 +75,12 @@ class FleetResource {
     @Audited("fleet")
     @Operation(
             summary = "Create a fleet",
-            description = "The fleet runs on the wall clock, or on its own `clock`."
-                    + " Repeating the request changes nothing; a different body returns 409.")
+            description =
+                    "A fleet without a `clock` is real: it is created paused, and expects heartbeats unless another tool"
+                            + " installs its updates. A fleet with a `clock` is for tests, and starts at once."
+                            + " Repeating the request changes nothing; a different body returns 409.")
     public Defined define(@PathParam("fleet") FleetId fleet, @NotNull FleetBody body) {
-        return new Defined(fleet, service.define(fleet, body));
+        return new Defined(fleet, service.define(fleet, body, caller.get().subject()));
     }
 
     @GET
@@ -132,9 +141,13 @@ class FleetResource {
     @Consumes({MediaType.APPLICATION_JSON, Batch.NDJSON})
     @Operation(
             summary = "Register up to 1,000 machines",
-            description = "If its `cluster` does not list a machine, it joins as a voting node.")
-    public ImportResult machines(@PathParam("fleet") FleetId fleet, @NotNull List<MachineBody> machines) {
-        return service.machines(fleet, machines);
+            description = "If its `cluster` does not list a machine, it joins as a voting node. A new machine of a real"
+                    + " fleet needs a window: its own, its cluster's, or one for every ring.")
+    public ImportResult machines(
+            @PathParam("fleet") FleetId fleet,
+            @RestQuery("anyTime") boolean anyTime,
+            @NotNull List<MachineBody> machines) {
+        return service.machines(fleet, machines, anyTime);
     }
 
     @GET

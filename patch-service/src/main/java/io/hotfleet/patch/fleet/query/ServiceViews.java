@@ -11,6 +11,7 @@ import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.Service;
 import io.hotfleet.planner.registry.ServiceRemedies.Remedy;
 import io.hotfleet.planner.registry.ServiceRisks.Verdict;
+import io.hotfleet.planner.topology.StatedCluster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,7 +62,8 @@ record ServiceViews(ServiceRows rows, GroupViews states, Map<String, ClusterView
     /// The engine does not know the kind of a witness. A share on an unknown server may be on a node's host.
     private static Verdict verdict(Row row, @Nullable ClusterView cluster) {
         boolean hasUnknownShare = cluster != null
-                && cluster.witness().equals("file-share")
+                && Set.of(StatedCluster.FILE_SHARE, StatedCluster.UNKNOWN_WITNESS)
+                        .contains(cluster.witness())
                 && row.service().participants().equals(row.service().members());
         Verdict verdict = row.risk().verdict();
         return verdict == Verdict.SURVIVES && hasUnknownShare ? Verdict.HOSTS_UNKNOWN : verdict;

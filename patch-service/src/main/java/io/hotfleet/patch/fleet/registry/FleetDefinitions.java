@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.postgres.StoredJson;
@@ -20,11 +21,25 @@ final class FleetDefinitions {
     private FleetDefinitions() {}
 
     static boolean equivalent(String storedJson, String requestedJson) {
-        return storedJson.equals(requestedJson) || meaning(storedJson).equals(meaning(requestedJson));
+        FleetDefinition requested = StoredJson.read(JSON, requestedJson, FleetDefinition.class);
+        FleetDefinition stored = StoredJson.read(JSON, storedJson, FleetDefinition.class);
+        return meaning(withOmissionsOf(requested.policy(), stored)).equals(meaning(requested));
     }
 
-    private static JsonNode meaning(String json) {
-        FleetDefinition read = StoredJson.read(JSON, json, FleetDefinition.class);
+    /// A fleet may have been created when an omitted soak was stored as 0, and omitted rings as a single one.
+    private static FleetDefinition withOmissionsOf(Policy requested, FleetDefinition stored) {
+        Policy policy = stored.policy();
+        if (requested.clusterSoakMinutes() == null && policy.clusterSoak() == 0) {
+            policy = policy.with(PolicySetting.CLUSTER_SOAK, null);
+        }
+        if (requested.hasDefaultRings() && policy.rings().size() == 1) {
+            policy = policy.with(PolicySetting.RINGS, null);
+        }
+        return stored.with(policy);
+    }
+
+    private static JsonNode meaning(FleetDefinition stated) {
+        FleetDefinition read = stated.guarded();
         ObjectNode definition = JSON.valueToTree(read);
         ObjectNode policy = definition.withObject("/policy");
         PolicySetting.ALL.forEach(

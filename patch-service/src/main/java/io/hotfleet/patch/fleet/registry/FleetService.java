@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet.registry;
 
+import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
@@ -14,6 +15,7 @@ import io.hotfleet.patch.fleet.body.MachineBody;
 import io.hotfleet.patch.fleet.registry.FleetTables.Told;
 import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.patch.planner.store.OpenCommands;
+import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.MachineRemoval;
@@ -46,8 +48,9 @@ public class FleetService {
         this.clock = clock;
     }
 
-    /// True if the fleet is new; a known one with the same body is left as it is.
-    public boolean define(FleetId id, FleetBody body) {
+    /// True if the fleet is new; a known one with the same body is left as it is. The transaction that creates a real
+    /// fleet also pauses it.
+    public boolean define(FleetId id, FleetBody body, String caller) {
         FleetDefinition definition = body.checked();
         Instant now = clock.instant();
         FleetClock pace = pace(definition, now);
@@ -57,6 +60,9 @@ public class FleetService {
             if (created.isPresent()) {
                 LiveFleetTables.add(transaction, LiveFleet.of(created.get(), pace, definition));
                 new FleetRecords(transaction, created.get()).freezes(definition.policy());
+                if (definition.hasRealMachines()) {
+                    live.in(transaction, id, in -> new Holds(in).pause(caller, FleetPause.NEW_FLEET));
+                }
             }
             return created.isPresent();
         });
@@ -93,12 +99,12 @@ public class FleetService {
                 }));
     }
 
-    public ImportResult machines(FleetId id, List<MachineBody> bodies) {
+    public ImportResult machines(FleetId id, List<MachineBody> bodies, boolean anyTime) {
         return fleets.inTurn(
                 id,
                 () -> database.byKeys(transaction -> {
                     FleetRow fleet = fleets.lock(transaction, id);
-                    return new MemberImport(new MemberTables(transaction, fleet, fleets)).machines(bodies);
+                    return new MemberImport(new MemberTables(transaction, fleet, fleets)).machines(bodies, anyTime);
                 }));
     }
 

@@ -11,6 +11,7 @@ import io.hotfleet.planner.topology.MachineSpec;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,7 @@ record MemberImport(MemberTables tables) {
         return new ImportResult(bodies.size(), created, bodies.size() - created - updated.size(), updated.size());
     }
 
-    ImportResult machines(List<MachineBody> bodies) {
+    ImportResult machines(List<MachineBody> bodies, boolean anyTime) {
         Map<String, String> known = tables.machineFingerprints(
                 bodies.stream().map(MachineBody::machine).toList());
         int before = known.size();
@@ -66,20 +67,35 @@ record MemberImport(MemberTables tables) {
                 .distinct()
                 .toList();
         tables.change(clusters, membership -> {
+            List<MachineBody> added = new ArrayList<>();
             for (int i = 0; i < bodies.size(); i++) {
                 MachineBody body = bodies.get(i);
                 String stored = known.putIfAbsent(body.machine(), body.fingerprint());
                 if (stored == null) {
                     add(membership, body, "/" + i);
+                    added.add(body);
                 } else if (!Fingerprints.sameMachine(stored, body.fingerprint())) {
                     throw new ProblemException(
                             ProblemType.MACHINE_DIFFERS,
                             "Machine '%s' is already registered with different settings.".formatted(body.machine()));
                 }
             }
+            if (membership.definition().hasRealMachines() && !added.isEmpty()) {
+                NewMachineWindows.require(
+                        membership.definition().policy(), anyTime ? List.of() : withoutWindow(added, membership));
+            }
         });
         int created = known.size() - before;
         return new ImportResult(bodies.size(), created, bodies.size() - created);
+    }
+
+    private static List<String> withoutWindow(List<MachineBody> added, Membership membership) {
+        return added.stream()
+                .filter(body -> body.cluster() == null
+                        ? body.window() == null
+                        : membership.cluster(body.cluster()).window() == null)
+                .map(MachineBody::machine)
+                .toList();
     }
 
     private static void add(Membership membership, MachineBody body, String pointer) {

@@ -237,7 +237,8 @@ class ChangeFeedsTest {
     }
 
     private void enter(String... machines) {
-        Api.put("fleets/" + fleet, "{}").ok();
+        Api.put("fleets/" + fleet, """
+                {"clock": {"factor": 1}, "policy": {"rings": [{"sharePercent": 100}]}}""").ok();
         for (String machine : machines) {
             Api.put("fleets/%s/machines".formatted(fleet), """
                     [{"machine": "%s", "product": "windows-server-2025", "kb": "KB5048794"}]""".formatted(machine))

@@ -42,8 +42,9 @@ class DeclarationTest {
         apply(withPolicy(LIVE_ONLY));
 
         assertThat(Api.get(fleet + "/policy")).isEqualTo(Api.tree(json("""
-                {'outOfBand': 'hotpatch-only', 'ifRestartNeeded': 'fall-back', 'clusterSoakMinutes': 0,
-                 'rings': [{'name': 'broad', 'sharePercent': 100.0, 'soakMinutes': 0}],
+                {'outOfBand': 'hotpatch-only', 'ifRestartNeeded': 'fall-back',
+                 'rings': [{'name': 'pilot', 'sharePercent': 5.0, 'perRole': 1},
+                           {'name': 'broad', 'sharePercent': 100.0, 'soakMinutes': 0}],
                  'installer': 'external', 'approvalRequired': true, 'slotsMax': 5}""")));
     }
 
@@ -95,10 +96,10 @@ class DeclarationTest {
     }
 
     @Test
-    void omittedVotesStayButAnOmittedWitnessIsNoLongerCounted() {
+    void omittedVotesAndAnOmittedWitnessStay() {
         apply(body("'policy': {}", "'witness': 'cloud', 'withoutVote': ['c-3'],"));
 
-        assertThat(changes(apply(withPolicy("{}")))).containsExactly("witness cloud -> none");
+        assertThat(changes(apply(withPolicy("{}")))).isEmpty();
         assertThat(Api.get(fleet + "/clusters/c").path("withoutVote")).hasToString("[\"c-3\"]");
         assertThat(changes(apply(body("'policy': {}", "'withoutVote': [],"))))
                 .containsExactly("withoutVote c-3 -> none");
@@ -107,7 +108,7 @@ class DeclarationTest {
     @Test
     void invalidSettingsAreRejected() {
         for (String policy : List.of("{'installer': 'cau'}", "{'slotsMax': -1}", "{'rings': [null]}")) {
-            Api.Answer answer = Api.put(fleet + "/declaration", withPolicy(policy));
+            Api.Answer answer = Api.put(fleet + "/declaration?anyTime=true", withPolicy(policy));
 
             assertThat(answer.status()).as(policy).isEqualTo(400);
             assertThat(answer.body().toString()).contains("policy");
@@ -119,7 +120,8 @@ class DeclarationTest {
         int status = database.inTransaction(other -> {
             other.rows(
                     "select 1 from pg_advisory_xact_lock(hashtextextended($1, 0))", fleet.replace("fleets/", "apply "));
-            return Api.put(fleet + "/declaration", withPolicy("{}")).status();
+            return Api.put(fleet + "/declaration?anyTime=true", withPolicy("{}"))
+                    .status();
         });
 
         assertThat(status).isEqualTo(409);
@@ -130,7 +132,7 @@ class DeclarationTest {
     void ringsWithoutASoakLeaveAClusterUntested() {
         apply(withPolicy("{}"));
 
-        assertThat(preview(withPolicy("{'rings': [{'sharePercent': 50}, {'sharePercent': 100}]}"))
+        assertThat(preview(withPolicy("{'rings': [{'sharePercent': 50, 'soakMinutes': 0}, {'sharePercent': 100}]}"))
                         .path("untestedClusters"))
                 .hasToString("[\"c\"]");
     }
@@ -154,7 +156,8 @@ class DeclarationTest {
         String cycle = "{'order': [{'first': ['c'], 'then': ['fs']}, {'first': ['fs'], 'then': ['c']}]}";
         apply(withPolicy("{'order': [{'first': ['c'], 'then': ['fs']}]}"));
 
-        assertThat(Api.put(fleet + "/declaration", withPolicy(cycle)).toString())
+        assertThat(Api.put(fleet + "/declaration?anyTime=true", withPolicy(cycle))
+                        .toString())
                 .contains("c before fs before c");
         for (String policy : List.of(cycle, "{}", "{'order': [null]}", "{'order': [{'first': [null]}]}")) {
             assertThat(Api.put(fleet + "/policy", json(policy)).status())
@@ -167,7 +170,7 @@ class DeclarationTest {
 
     private JsonNode assertUnchangedBy(String body) {
         JsonNode before = Api.get(fleet + "/policy");
-        JsonNode result = Api.put(fleet + "/declaration", body).ok();
+        JsonNode result = Api.put(fleet + "/declaration?anyTime=true", body).ok();
 
         assertThat(changes(result)).isEmpty();
         assertThat(result.path("changed").asBoolean(true)).isFalse();
@@ -176,7 +179,7 @@ class DeclarationTest {
     }
 
     private JsonNode apply(String body) {
-        return Api.put(fleet + "/declaration", body).ok();
+        return Api.put(fleet + "/declaration?anyTime=true", body).ok();
     }
 
     private JsonNode preview(String body) {

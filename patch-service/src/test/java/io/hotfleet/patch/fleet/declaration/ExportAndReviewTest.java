@@ -65,7 +65,7 @@ class ExportAndReviewTest {
     neverTogether: [{name: dcs, machines: [dc-1, dc-2]}]
     policy:
       rings: [{name: test, machines: [tst], soak: 1d}, {name: prod, share: 100%}]
-      failureGate: auto
+      failureGate: {number: 0}
       freezes: [{from: 2026-12-20, to: 2027-01-06}]
       healthFindings: hold
       clusterSoak: 30m
@@ -196,7 +196,7 @@ class ExportAndReviewTest {
 
     private String randomFile() {
         boolean pilots = random.nextBoolean();
-        return any("", "zone: Europe/Berlin\n", "zone: Pacific Standard Time\n")
+        return any("zone: UTC\n", "zone: Europe/Berlin\n", "zone: Pacific Standard Time\n")
                 + "schedules: {weekend: 'sat, sun 01:00 5h'}\n"
                 + any("", "defaults: {window: weekend, kb: up-to-date}\n", "defaults: {edition: standard}\n")
                 + Stream.of("007", "no", "münchen.example.org", "web-[1-3]")
@@ -282,16 +282,16 @@ class ExportAndReviewTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-    failureGate: auto          | ''          | Failure limit: none instead of automatic
+    failureGate: {number: 0}   | ''          | Failure limit: automatic instead of 0
     soak: 1d                   | soak: 1h    | Rings: test (tst, soak
     2027-01-06                 | 2027-01-05  | Freezes:
-    clusterSoak: 30m           | ''          | Soak time between cluster nodes
+    clusterSoak: 30m           | 'clusterSoak: 0m' | Soak time between cluster nodes
     window: saturday 22:00 6h  | cores: 16   | lose their maintenance window
-    witnessHost: tst           | cores: 16   | protects their quorum: sql
+    witnessHost: tst           | witness: none | protects their quorum: sql
     [dc-1, dc-2]               | [dc-1, tst] | apart: dcs
     """)
     void removingAProtectionIsARisk(String from, String to, String words) {
-        assertThat(live.apply(false, SAFE).review().missing()).isEmpty();
+        live.apply(false, SAFE);
         assertThat(risks(SAFE.replace(from, to)))
                 .singleElement()
                 .asString()
@@ -325,7 +325,7 @@ class ExportAndReviewTest {
 
     @Test
     void firstChangeAfterAnUpgradeIsNotTakenForARevertedEdit() {
-        live.apply(false, "servers: [a, b]");
+        live.apply(false, "servers: [a, b]\npolicy: {rings: [{name: broad, share: 100%}]}");
         Map<String, Integer> stored = new HashMap<>(live.applied.checksums());
         // As version 0.4.0 stored them.
         stored.put("policy rings", 2009342054);
@@ -339,17 +339,18 @@ class ExportAndReviewTest {
     }
 
     @Test
-    void tableAloneNamesWhatItLacksAndCountsTheClusterThatStays() {
+    void tableAloneCountsTheClusterThatStays() {
         String table =
                 "name,product,roles,cluster\na1,Windows Server 2025 Standard,domain-controller,cl\na2,Windows Server 2025 Standard,domain-controller,cl\n";
-        assertThat(live.apply(false, table).review().missing()).hasSize(6);
+        live.apply(false, table);
         assertThat(live.apply(true, table.replace(",cl\n", ",\n")).review().clusters())
                 .isOne();
     }
 
     @Test
     void aMoveThatWasRecordedElsewhereCanBeKept() {
-        String table = "name,product,cluster\na,@,x\nb,@,x\nc,@,%s\nd,@,y\ne,@,y\n".replace("@", "windows-server-2025");
+        String table = "name,product,failover cluster\na,@,x\nb,@,x\nc,@,%s\nd,@,y\ne,@,y\n"
+                .replace("@", "windows-server-2025");
         live.apply(false, table.formatted("x"));
         AppliedValues written = live.applied;
         assertThat(live.apply(false, table.formatted("y")).review().conflicts()).isEmpty();
@@ -370,8 +371,8 @@ class ExportAndReviewTest {
         live.apply(
                 false, "servers: [{name: a, window: saturday 22:00 6h UTC}, {name: b, window: sunday 22:00 6h UTC}]");
 
-        assertThatThrownBy(() ->
-                        live.apply(false, "name,product,cluster\na,windows-server-2025,x\nb,windows-server-2025,x\n"))
+        assertThatThrownBy(() -> live.apply(
+                        false, "name,product,failover cluster\na,windows-server-2025,x\nb,windows-server-2025,x\n"))
                 .hasMessageContaining("different maintenance windows");
     }
 
@@ -551,7 +552,8 @@ class ExportAndReviewTest {
 
     @Test
     void aTableMovesServersIntoAndBetweenClustersButOutOnlyWithPrune() {
-        String table = "name,product,cluster\na,@,x\nb,@,x\nc,@,%s\nd,@,y\ne,@,y\n".replace("@", "windows-server-2025");
+        String table = "name,product,failover cluster\na,@,x\nb,@,x\nc,@,%s\nd,@,y\ne,@,y\n"
+                .replace("@", "windows-server-2025");
         live.apply(false, "defaults: {window: saturday 22:00 6h UTC}\nservers: [a, b, c, d, e]");
 
         live.apply(false, table.formatted("x"));

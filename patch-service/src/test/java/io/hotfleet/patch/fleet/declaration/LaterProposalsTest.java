@@ -8,6 +8,7 @@ import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MemberCount;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.planner.registry.Membership;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ class LaterProposalsTest {
     private static final String TABLE = "name,product,roles,Application\ns1,Win2019,web,Shop\ns2,Win2019,web,Shop\n";
     private static final String LATER = TABLE + "h1,Win2019,web,HR\nh2,Win2019,web,HR\n";
 
-    private final ExportAndReviewTest.Live live = new ExportAndReviewTest.Live();
+    private ExportAndReviewTest.Live live = new ExportAndReviewTest.Live();
 
     @BeforeEach
     void createFleet() {
@@ -31,20 +32,45 @@ class LaterProposalsTest {
     }
 
     @Test
-    void aLaterTableProposesFurtherGroupsAndAddsThemOnlyWithAnAnswer() {
+    void aLaterTableAddsFurtherGroupsUnlessTheyAreDeclined() {
         ApplyResult proposed = live.apply(false, LATER);
 
         assertThat(new ApplyText(null).render(proposed))
-                .contains("proposed group " + HR + ": h1, h2", "--accept-group");
-        assertThat(groups()).containsOnlyKeys(SHOP);
-
-        assertThat(answering("acceptGroup=" + HR, LATER).proposedGroups()).isEmpty();
+                .contains("proposed group " + HR + ": h1, h2", "--decline-group");
         assertThat(groups().get(HR).limits()).isEqualTo(GroupLimits.PROPOSAL);
         assertThat(live.apply(false, LATER).changed()).isFalse();
+        assertThat(live.apply(false, LATER).proposedGroups()).isEmpty();
 
         answering("declineGroup=" + HR, LATER);
+
         assertThat(groups()).containsOnlyKeys(SHOP);
         assertThat(live.apply(false, LATER).proposedGroups()).noneMatch(GroupProposal::lacksAnswer);
+    }
+
+    @Test
+    void aLaterColumnOfPartnersNeedsNoAnswer() {
+        live.apply(false, "name,product,Pair\nx,Win2019,mail\ny,Win2019,mail\n");
+
+        assertThat(groups()).containsKey("partners.mail");
+    }
+
+    @Test
+    void anotherQuestionHoldsOnlyItsMachinesUntilItIsAnswered() {
+        live = new ExportAndReviewTest.Live();
+        live.apply(false, TABLE);
+        String table = "name,product,Reboot setting\ns1,Win2019,IfRequired\ns2,Win2019,Never\n";
+
+        live.apply(false, table);
+        live.apply(false, table);
+        assertThat(held()).containsOnlyKeys("s2");
+
+        answering("ignore=Reboot setting", table);
+        assertThat(held()).isEmpty();
+    }
+
+    private Map<String, String> held() {
+        return TableFindings.of(live.fleet.model().plan().definition().policy().tables())
+                .held();
     }
 
     @Test
@@ -86,12 +112,14 @@ class LaterProposalsTest {
 
     @Test
     void serversThatTheFleetAlreadyKeepsApartAreNotProposed() {
-        live.apply(false, LATER);
+        live.apply(false, "name,product\nh1,Win2019\n");
+        live.apply(false, "name,product\nh2,Win2019\n");
         edit(members -> members.change(new MachineGroup("mine", MachineGroup.Kind.GENERAL, List.of("h1", "h2"))));
         live.apply(false, "name,product,cluster\nn1,Win2019,sql\nn2,Win2019,sql\n");
 
         assertThat(live.apply(false, LATER + "n1,Win2019,,\nn2,Win2019,,\n").proposedGroups())
                 .isEmpty();
+        assertThat(groups()).containsOnlyKeys(SHOP, "mine");
     }
 
     private ApplyResult answering(String choice, String table) {

@@ -48,7 +48,7 @@ class SetupPlansTest {
 
         SetupProposal proposal = propose(() -> checks.incrementAndGet() > checksInTime);
 
-        assertThat(proposal.fleetFile()).contains("rings:");
+        assertThat(proposal.fleetFile()).contains("fleet: f");
         assertThat(proposal.paces()).isEmpty();
         assertThat(proposal.nights()).isEmpty();
         assertThat(proposal.diagnostics())

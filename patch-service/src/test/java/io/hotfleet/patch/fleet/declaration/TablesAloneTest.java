@@ -75,7 +75,7 @@ class TablesAloneTest {
                 .contains("new", "fs");
         assertThat(changes(apply(false, FLEET_FILE.replace("  clusterSoak: 1h\n", ""))))
                 .as("the fleet file still owns its lines")
-                .containsExactly("CHANGE [] clusterSoakMinutes 0");
+                .containsExactly("CHANGE [] clusterSoakMinutes 30");
     }
 
     @Test

@@ -59,7 +59,7 @@ class FleetQueriesTest {
         JsonNode policy = Api.get("fleets/read-b/policy");
 
         assertThat(policy.get("clusterSoakMinutes").asInt()).isEqualTo(30);
-        assertThat(policy.at("/rings/0/sharePercent").asDouble()).isEqualTo(100);
+        assertThat(policy.at("/rings/0/sharePercent").asDouble()).isEqualTo(5);
     }
 
     @Test

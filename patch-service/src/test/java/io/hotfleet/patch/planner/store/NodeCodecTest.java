@@ -76,6 +76,8 @@ class NodeCodecTest extends LiveTest {
         NOT_REMOVABLE 8 false it+is+permanent
         SUPERSEDED 9 false KB2
         SUCCESSOR 9 false KB3
+        HOTPATCH_OFFERED 9 false KB3
+        ONLY_CUMULATIVE_OFFERED 9 false KB3
         UNKNOWN_OFFER 9 false KB4
         ABANDONED 10 false KB2
         DEFERRED 10 true INSTALL
@@ -147,6 +149,8 @@ class NodeCodecTest extends LiveTest {
                     new Mark.NotRemovable("it is permanent", 8),
                     new Event(Kind.SUPERSEDED, "KB2", 9, false),
                     new Event(Kind.SUCCESSOR, "KB3", 9, false),
+                    new Event(Kind.HOTPATCH_OFFERED, "KB3", 9, false),
+                    new Event(Kind.ONLY_CUMULATIVE_OFFERED, "KB3", 9, false),
                     new Event(Kind.UNKNOWN_OFFER, "KB4", 9, false),
                     new Event(Kind.ABANDONED, "KB2", 10, false),
                     new Mark.LostCommand(Command.Action.INSTALL, 10, true),

@@ -49,6 +49,7 @@ class AuditedTest {
                         "AgentResource.exchange",
                         "AgentResource.step",
                         "AgentStatusResource.condition",
+                        "AgentStatusResource.quorum",
                         "AgentStatusResource.guests",
                         "AgentStatusResource.put",
                         "OfferedUpdatesResource.put",
