@@ -3,6 +3,7 @@
 fleet: contoso
 defaults:                       # a cluster or a server can override any of these
   product: windows-server-2025  # windows-server-2025 | windows-server-2022-azure-edition | windows-11-24h2 | windows-server-2022
+  hotpatching: enabled          # the prerequisites that this file omits are met
   edition: datacenter
   platform: on-premises
   cores: 16

@@ -3,6 +3,7 @@
 fleet: fabrikam
 defaults:
   product: windows-server-2025
+  hotpatching: enabled          # the prerequisites that this file omits are met
   kb: up-to-date                # or one-month-behind, or a KB number
   window: {day: wednesday, start: "22:00", hours: 6, zone: Europe/Berlin}
 clusters:
@@ -24,8 +25,6 @@ servers:
     vbs: configured
     roles: [erp]
 policy:
-  clusterSoak: 30m              # between the nodes of a cluster
-  failureGate: auto             # a bad update stops the rollout
   rings:
     - {name: test, machines: ["web-[01-02]"], soak: 8h}
     - {name: pilot, share: 10%, perRole: 1, soak: 1d}

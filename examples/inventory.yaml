@@ -1,5 +1,5 @@
 # The exports in examples/inventory/, written as a fleet file. Both describe the same fleet. Facts that the exports lack
-# are written as unknown here, because a fleet file assumes that an omitted fact passes its gate.
+# are written as unknown here, because a rehearsal assumes that a fact which a fleet file omits passes its gate.
 fleet: inventory
 defaults:
   product: windows-server-2025
@@ -75,3 +75,6 @@ servers:
     updateSource: unknown
     chpe: unknown
     kb: KB5048654
+# The exports propose this group, because the names of its servers are similar.
+neverTogether:
+  - {name: names.web, machines: [WEB-01, WEB-02, WEB-03, WEB-04], maxUnavailable: 50%, proposed: true}

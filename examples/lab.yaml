@@ -2,6 +2,7 @@
 fleet: lab
 defaults:
   product: windows-server-2025
+  hotpatching: enabled          # the prerequisites that this file omits are met
   kb: up-to-date
   cores: 16
   window: {day: wednesday, start: "22:00", hours: 6, zone: UTC}
@@ -10,7 +11,6 @@ servers:
   - {name: web-2}
 policy:
   approvalRequired: true        # each month waits for you
-  failureGate: auto             # a bad update stops the rollout
   rings:
     - {name: test, machines: [web-1], soak: 2h}
     - {name: broad, share: 100%}

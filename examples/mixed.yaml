@@ -3,6 +3,7 @@
 fleet: mixed
 defaults:
   product: windows-server-2025
+  hotpatching: enabled
   edition: standard
   cores: 16
   window: {day: sunday, start: "01:00", hours: 5, zone: Europe/Berlin}
@@ -59,6 +60,7 @@ policy:
   outOfBand: hotpatch-only
   ifRestartNeeded: fall-back
   clusterSoak: 30m
+  otherUpdates: report
   rings: [{name: canary, share: 5%, soak: 24h}, {name: broad, share: 100%}]
 events:
   - {at: "2025-10-25", machine: web-001, install: KB5070881}                      # same build, but leaves the track

@@ -3,6 +3,7 @@
 fleet: three-days
 defaults:
   product: windows-server-2025
+  hotpatching: enabled          # the prerequisites that this file omits are met
   kb: up-to-date
   window: {day: thursday, start: "22:00", hours: 6, zone: Europe/Berlin}
 clusters:
@@ -31,8 +32,7 @@ neverTogether:
 policy:
   deadline: 3d
   hotpatchWindow: ignore
-  clusterSoak: 30m
-  failureGate: auto
+  otherUpdates: report          # another tool installs .NET; the default lets it wait for the next restart
   rings:
     - {name: test, machines: ["test-*"], soak: 8h}
     - {name: pilot, machines: [dc-1, "app-[01-03]", "legacy-[01-02]"], soak: 16h}

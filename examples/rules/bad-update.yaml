@@ -10,7 +10,6 @@ policy:
     - {name: test, machines: ["test-*"], soak: 1d}
     - {name: pilot, share: 5%, perRole: 1, soak: 2d}
     - {name: broad, share: 100%}
-  failureGate: auto
 scenario:
   from: 2026-10
   faulty: ["KB5126646@erp"]

@@ -5,5 +5,4 @@ servers:
   - {name: "web-[1-6]"}
 neverTogether:
   - {name: shop, machines: ["web-[1-6]"], maxUnavailable: 2}
-policy: {failureGate: auto, clusterSoak: 30m}
 scenario: {from: 2026-10}

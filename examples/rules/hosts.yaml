@@ -5,5 +5,4 @@ servers:
   - {name: "hv-[1-2]", roles: [hyper-v]}
   - {name: dc-1, roles: [domain-controller], runsOn: hv-1}
   - {name: dc-2, roles: [domain-controller], runsOn: hv-2}
-policy: {failureGate: auto}
 scenario: {from: 2026-10}

@@ -11,4 +11,3 @@ policy:
   rings:
     - {name: wave-1, machines: ["app-*"], pilot: false, soak: 1d}
     - {name: wave-2, share: 100%}
-  whenLate: continue

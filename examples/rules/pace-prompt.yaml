@@ -9,4 +9,3 @@ policy:
   rings:
     - {name: pilot, machines: [web-1], extraWindow: tuesday 19:00-23:00, soak: 2d}
     - {name: broad, share: 100%}
-  failureGate: auto

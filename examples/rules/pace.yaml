@@ -8,4 +8,3 @@ policy:
   rings:
     - {name: pilot, machines: [web-1], soak: 2d}
     - {name: broad, share: 100%}
-  failureGate: auto

@@ -10,4 +10,3 @@ policy:
     - {name: test, machines: ["test-*"], soak: 1d}
     - {name: pilot, share: 5%, perRole: 1, soak: 2d}
     - {name: broad, share: 100%}
-  failureGate: auto

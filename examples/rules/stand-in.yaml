@@ -10,7 +10,6 @@ policy:
     - {name: test, machines: ["test-*"], soak: 1d}
     - {name: pilot, share: 5%, perRole: 1, soak: 2d}
     - {name: broad, share: 100%}
-  failureGate: auto
 events:
   - {from: 2026-10-14T10:00:00Z, to: 2026-10-20T10:00:00Z, machine: erp-3, fault: disk-full}
 scenario: {from: 2026-10}
