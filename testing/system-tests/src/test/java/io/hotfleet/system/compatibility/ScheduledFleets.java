@@ -43,7 +43,7 @@ record ScheduledFleets(Client client) {
         assertThat(fleet.items("/changes")).isEmpty();
 
         fleet.call("POST", ROLLOUT + "/resume", "");
-        fleet.call("PUT", "/policy", "{}");
+        fleet.call("PUT", "/policy", "{\"rings\": [{\"sharePercent\": 100}]}");
 
         assertThat(fleet.carryOutCommands(
                         "machine", () -> assertThat(fleet.machines()).doesNotContain(NOT_UPDATED)))

@@ -84,7 +84,7 @@ class GeneratedScenariosTest {
                 servers: [web]
                 clusters: [{name: hv, nodes: 2, witness: disk, clusteredRoles: [{type: hyper-v, count: 140}]}]
                 assumptions: {drainPerRole: {fixed: 50s}, cumulativeInstall: {fixed: 20m}, restart: {fixed: 5m}}
-                policy: {failureGate: {number: 0}, rings: [{name: all, share: 100%}]}
+                policy: {failureGate: {number: 0}, rings: [{name: all, share: 100%}], otherUpdates: report}
                 scenario: {from: 2026-10, faulty: [KB5126646]}
                 """);
 
