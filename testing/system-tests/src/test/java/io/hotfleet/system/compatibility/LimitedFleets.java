@@ -12,8 +12,19 @@ record LimitedFleets(Client client) {
         assertThat(limited.machines()).containsOnly("KB5051987, restarts: 1");
 
         StoredFleet plain = new StoredFleet(client, "plain");
+        answerWithdrawnRestarts(plain);
         assertThat(plain.carryOutCommandsInTurns("sql-.*"))
                 .containsExactlyInAnyOrder("app-1", "dc-1", "dc-2", "sql-1", "sql-2", "sql-3");
         assertThat(plain.machines()).containsOnly("KB5051987, restarts: 1");
+    }
+
+    /// The release told both controllers to restart at once. Each now waits until the other has shown that it did not.
+    private static void answerWithdrawnRestarts(StoredFleet fleet) {
+        fleet.call("PUT", "/clock", "{\"factor\": 600}");
+        fleet.eventually(() -> assertThat(fleet.call("GET", "/clock", "").required("at").asText())
+                .isGreaterThan("2025-02-11T20:00"));
+        assertThat(fleet.items("/changes").findValuesAsText("machine")).doesNotContain("dc-1", "dc-2");
+        fleet.call("POST", "/reports", """
+                [{"machine": "dc-1", "seq": 1, "outcome": "ONLINE"}, {"machine": "dc-2", "seq": 1, "outcome": "ONLINE"}]""");
     }
 }

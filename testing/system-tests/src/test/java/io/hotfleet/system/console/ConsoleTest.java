@@ -210,6 +210,8 @@ class ConsoleTest {
         page.navigate("/fleets/halted/rollouts/" + rollout);
 
         assertThat(page.locator("#finishing a").allInnerTexts()).containsExactly("sql-1");
+        // The open page would ask for the deleted fleet.
+        page.navigate("/fleets");
         AppliedFleet.delete("halted");
     }
 
