@@ -141,9 +141,10 @@ class BadUpdateCasesTest {
         Policy prompt = new FleetPaces(fleet(), YearMonth.of(2026, 12), VENDOR).policy(Pace.PROMPT);
         String file = file().replace(
                                 "share: 5%,",
-                                "machines: %s, extraWindow: \"%s\","
+                                "machines: %s, soak: %sm, extraWindow: \"%s\","
                                         .formatted(
                                                 prompt.rings().get(1).machines(),
+                                                prompt.rings().get(1).soak(),
                                                 prompt.extraWindows().get("pilot")))
                 + "\n  hotpatchWindow: " + prompt.hotpatchSchedule();
 

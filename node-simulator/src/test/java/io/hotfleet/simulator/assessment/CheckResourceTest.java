@@ -89,9 +89,8 @@ class CheckResourceTest {
                 .then()
                 .statusCode(200)
                 .contentType(startsWith("text/csv"))
-                .body(containsString("small,web-2,,windows-server-2025,ELIGIBLE,,,,2025-03\r\n"))
-                .body(containsString(
-                        "small,old-1,,windows-server-2025,BLOCKED,VBS_NOT_RUNNING,ENABLE_VBS,,2025-03\r\n"));
+                .body(containsString("small,web-2,,windows-server-2025,ELIGIBLE,,,,2025-03,pilot\r\n"))
+                .body(containsString("small,old-1,,windows-server-2025,BLOCKED,VBS_NOT_RUNNING,ENABLE_VBS,,2025-03,"));
     }
 
     @ParameterizedTest

@@ -58,7 +58,10 @@ public final class SourceEvidence {
 
     static boolean deniesHotpatch(Node node, long minute) {
         Mark.Event search = node.marks().first(Mark.Kind.ONLY_CUMULATIVE_OFFERED);
+        // An update that the catalogue lacked at that search may be a later hotpatch.
+        Mark.Event unknown = node.marks().first(Mark.Kind.UNKNOWN_OFFER);
         return search != null
+                && (unknown == null || unknown.at() < search.at())
                 && PatchTuesday.nextMonth(Minutes.instant(search.at()))
                         .equals(PatchTuesday.nextMonth(Minutes.instant(minute)));
     }

@@ -46,7 +46,12 @@ record LateMonth(Simulation simulation, World world) {
 
         simulation.hurry();
         while (world.now < lastWindow) {
-            check(last.lacks(month), "a ring is passed only in the last window", last, month);
+            // No ring waits for a server that has lost its turn through its own trouble.
+            check(
+                    last.lacks(month) || (!isHeld && late.troubled.covers(month)),
+                    "a ring is passed only in the last window",
+                    last,
+                    month);
             simulation.step();
         }
         List<Machine> broad =

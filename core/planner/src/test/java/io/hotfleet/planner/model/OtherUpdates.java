@@ -299,8 +299,7 @@ final class OtherUpdates {
 
     private boolean isWanted(Other other) {
         List<String> excluded = Objects.requireNonNullElse(world.policy.excludeOtherUpdates(), List.of());
-        return (world.policy.otherUpdates() == Policy.OtherUpdates.INSTALL
-                        || world.policy.otherUpdates() == Policy.OtherUpdates.WITH_RESTART)
+        return world.policy.otherUpdates() != Policy.OtherUpdates.REPORT
                 && !other.blocked
                 && !excluded.contains(other.kb);
     }

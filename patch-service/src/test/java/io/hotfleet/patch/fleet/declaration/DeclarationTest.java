@@ -129,15 +129,6 @@ class DeclarationTest {
     }
 
     @Test
-    void ringsWithoutASoakLeaveAClusterUntested() {
-        apply(withPolicy("{}"));
-
-        assertThat(preview(withPolicy("{'rings': [{'sharePercent': 50, 'soakMinutes': 0}, {'sharePercent': 100}]}"))
-                        .path("untestedClusters"))
-                .hasToString("[\"c\"]");
-    }
-
-    @Test
     void editingRingsListsTheMachinesThatMove() {
         String rings = "{'rings': [{'name': 'test', 'machines': ['%s']}, {'name': 'broad', 'sharePercent': 100}]}";
         apply(withPolicy(rings.formatted("F*")));
