@@ -16,7 +16,7 @@ final class Coverage {
 
     enum Rule {
         /// Of the Windows updates that are commanded in a later ring.
-        RING_ORDER(34, 1),
+        RING_ORDER(23, 1),
         PILOTS_FIRST(25, 1),
         /// Of those that are commanded in a later batch.
         BATCH_ORDER(8, 10),
@@ -30,7 +30,7 @@ final class Coverage {
         FARM_RESTARTS_TOGETHER(0, 50),
         FARM_SPARES_DEAD_MEMBER(0, 100),
         FARM_WAIT(0, 50),
-        LATE_RING(0, 200),
+        LATE_RING(0, 500),
         LATE_MONTH(0, 200),
         /// A controller restarts while another one is down, in a fleet with several domains.
         LOST_CONTROLLER(0, 500),

@@ -332,8 +332,8 @@ final class RingOracle {
     /// Whether it may be waiting for its role's pilot, or for its window while the hotpatch is expedited.
     private boolean mayLag(Machine machine, Update update) {
         return world.machines.stream()
-                        .anyMatch(pilot ->
-                                world.isPilot(pilot) && (pilot.troubled.covers(update) || !pilot.runs(update)))
+                        .anyMatch(
+                                pilot -> world.isPilot(pilot) && (pilot.troubled.covers(update) || !pilot.runs(update)))
                 || (world.schedules.windowOf(machine) != null
                         && !update.isHotpatch()
                         && world.expedites.soak(update.rollout, World.DAY) < World.DAY);

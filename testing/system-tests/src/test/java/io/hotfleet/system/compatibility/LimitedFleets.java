@@ -21,8 +21,9 @@ record LimitedFleets(Client client) {
     /// The release told both controllers to restart at once. Each now waits until the other has shown that it did not.
     private static void answerWithdrawnRestarts(StoredFleet fleet) {
         fleet.call("PUT", "/clock", "{\"factor\": 600}");
-        fleet.eventually(() -> assertThat(fleet.call("GET", "/clock", "").required("at").asText())
-                .isGreaterThan("2025-02-11T20:00"));
+        fleet.eventually(
+                () -> assertThat(fleet.call("GET", "/clock", "").required("at").asText())
+                        .isGreaterThan("2025-02-11T20:00"));
         assertThat(fleet.items("/changes").findValuesAsText("machine")).doesNotContain("dc-1", "dc-2");
         fleet.call("POST", "/reports", """
                 [{"machine": "dc-1", "seq": 1, "outcome": "ONLINE"}, {"machine": "dc-2", "seq": 1, "outcome": "ONLINE"}]""");
