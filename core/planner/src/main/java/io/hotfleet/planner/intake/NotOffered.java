@@ -49,7 +49,10 @@ public final class NotOffered {
         boolean isOfThisMonth = !wanted.release()
                 .month()
                 .isBefore(PatchTuesday.nextMonth(Minutes.instant(report.at())).minusMonths(1));
-        if (isOfThisMonth && !offered(report).isEmpty()) {
+        // In the text of earlier agents, an unknown KB may be a later hotpatch, or no update of Windows at all.
+        boolean isUnderstood =
+                report.offered() != null || offered(report).stream().allMatch(kb -> plan.row(product, kb) != null);
+        if (isOfThisMonth && isUnderstood && !offered(report).isEmpty()) {
             marks = SourceEvidence.noted(marks, offered(report), report.at(), plan, product, /* isInDoubt= */ true);
         }
         for (String kb : offered(report)) {

@@ -9,6 +9,7 @@ import io.hotfleet.planner.machine.Node.Failure;
 import io.hotfleet.planner.machine.Node.Fix;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.OpenRequest;
 import io.hotfleet.planner.machine.OtherLedger;
 import io.hotfleet.planner.machine.OtherResult;
 import io.hotfleet.planner.machine.ReportRefused;
@@ -67,13 +68,14 @@ public record RestoredNode(FleetPlan plan, Member member) {
         return report.restated(0, outcome, report.state(), report.meaning());
     }
 
-    /// The node before [#withoutCommand] of this answer is applied to it: neither a FIX that was carried out nor an
-    /// other update that was installed is repeated.
+    /// The node before [#withoutCommand] of this answer is applied to it: neither a FIX that was carried out, nor an
+    /// other update that was installed, nor a requested restart is repeated.
     public Node answering(Node node, NodeReport answer) {
         if (!answer.outcome().installs()) {
             return node;
         }
-        return answer.kb() == null ? fixed(node) : withOthers(node, answer);
+        Node now = node.with(OpenRequest.after(node.marks(), answer.outcome(), null));
+        return answer.kb() == null ? fixed(now) : withOthers(now, answer);
     }
 
     private Node withOthers(Node node, NodeReport answer) {

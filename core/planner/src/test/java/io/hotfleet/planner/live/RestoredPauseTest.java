@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.Restore;
+import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.Reason;
+import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.problem.Problems;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +38,33 @@ class RestoredPauseTest extends FleetStory {
         new Holds(fleet).pause("anna", "to be safe");
 
         assertThat(problems()).containsExactly("RESTORED");
+    }
+
+    @Test
+    void aRestartThatTheBackupLacksFulfilsALaterRequest() {
+        restoreDuringTheSoak();
+        new Holds(fleet).resume(false);
+        submit("again", RequestAction.RESTART, "s-1");
+        long lostCommand = fleet.context().state().position().cursor();
+
+        answer(
+                new Command(
+                        lostCommand,
+                        number("s-1"),
+                        0,
+                        Command.Action.FIX,
+                        null,
+                        null,
+                        true,
+                        0,
+                        Reason.Due.REQUESTED,
+                        List.of()),
+                Outcome.RESTARTED,
+                null,
+                null);
+        settle();
+
+        assertThat(states("again")).containsExactly("DONE");
     }
 
     private void restoreDuringTheSoak() {

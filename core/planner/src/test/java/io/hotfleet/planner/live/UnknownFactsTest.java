@@ -66,6 +66,18 @@ class UnknownFactsTest extends HostStory {
     }
 
     @Test
+    void anUnknownUpdateInTheTextOfAnEarlierAgentMayBeALaterHotpatch() {
+        create();
+        servers("s", 1);
+        settle(TWO_DAYS);
+
+        answer("s-1", Outcome.DEFERRED, "not offered by the update source; it offers " + CUMULATIVE + ", " + FIX);
+        settle(Duration.ofDays(1));
+
+        assertThat(open()).noneMatch(command -> command.endsWith("restart"));
+    }
+
+    @Test
     void anUpdateThatTheCatalogueLacksMayBeALaterHotpatch() {
         create();
         servers("s", 1);

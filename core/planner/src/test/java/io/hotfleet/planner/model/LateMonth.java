@@ -11,9 +11,11 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 
 /// Follows the [Recovery] of a healthy fleet under `whenLate: continue`. The fleet becomes one ring, in which a new
-/// server is late throughout the next month. A second new server has the last ring, and a window on Saturdays.
+/// server is held, or has its window after the month's last Saturday. A second new server has the last ring, and a
+/// window on Saturdays.
 record LateMonth(Simulation simulation, World world) {
     private static final MaintenanceWindow SATURDAY = MaintenanceWindow.parse("saturday 22:00 6 UTC");
+    private static final MaintenanceWindow END_OF_MONTH = MaintenanceWindow.parse("patch-tuesday+27 20:00 4 UTC");
     private static final int SOAK_MINUTES = World.DAY;
 
     void run(Dice dice) {
@@ -22,7 +24,8 @@ record LateMonth(Simulation simulation, World world) {
         }
         simulation.passUntil(Math.max(world.now, world.vendor.nextPatchTuesday()) + 30);
         Update present = world.vendor.newest(update -> !update.isOutOfBand()).orElseThrow();
-        Machine late = add(present, null, dice);
+        boolean isHeld = dice.oneIn(4);
+        Machine late = add(present, isHeld ? null : END_OF_MONTH, dice);
         Machine last = add(present, SATURDAY, dice);
         simulation.operator.setPolicy(Schedules.addTo(new Policy(
                 null,
@@ -32,12 +35,9 @@ record LateMonth(Simulation simulation, World world) {
                         new Policy.Ring("broad", 100, SOAK_MINUTES),
                         new Policy.Ring("last", 0, 0, List.of(last.name), null, null, null, null, null)))));
         simulation.round();
-        boolean isHeld = dice.oneIn(4);
         if (isHeld) {
             world.holdsLetRingsContinue = false;
             simulation.operator.holdMachine(late);
-        } else {
-            simulation.agents.setReportOnly(late, true);
         }
         world.vendor.publishMonth();
         simulation.operator.importReleases();
@@ -46,12 +46,7 @@ record LateMonth(Simulation simulation, World world) {
 
         simulation.hurry();
         while (world.now < lastWindow) {
-            // No ring waits for a server that has lost its turn through its own trouble.
-            check(
-                    last.lacks(month) || (!isHeld && late.troubled.covers(month)),
-                    "a ring is passed only in the last window",
-                    last,
-                    month);
+            check(last.lacks(month) || !late.lacks(month), "a ring is passed only in the last window", last, month);
             simulation.step();
         }
         List<Machine> broad =
@@ -69,7 +64,7 @@ record LateMonth(Simulation simulation, World world) {
 
         if (isHeld) {
             check(last.lacks(month), "a hold keeps the next ring closed to the end of the month", last);
-        } else if (2 * soaked > broad.size() && isRoleTried && !isSuspected()) {
+        } else if (late.lacks(month) && 2 * soaked > broad.size() && isRoleTried && !isSuspected()) {
             world.coverage.judged(Coverage.Rule.LATE_MONTH);
             check(!last.lacks(month), "a late server does not cost a later ring its month", late, last);
         }
