@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param machines of the whole fleet
 /// @param reached the names of the machines that installed the update
 /// @param ring the last ring that it reached
+/// @param groupsDown the names of the groups that had too few members up at some time
 /// @param harmed how many machines got the fault
 /// @param finding what the signals showed; null if nothing
 /// @param stop null if the rollout was neither stopped nor held
@@ -36,6 +37,7 @@ public record FaultReport(
         List<String> reached,
         String ring,
         List<Cluster> clusters,
+        List<String> groupsDown,
         int harmed,
         Instant firstFault,
         @Nullable String finding,
@@ -70,6 +72,7 @@ public record FaultReport(
                 Machines     %s
                 Clusters     %s
                 Quorum       %s
+                Groups down  %s
                 Undo         %s
 
                 No operator stops the rollout, no fix appears, and the events of the fleet file are ignored.
@@ -94,6 +97,7 @@ public record FaultReport(
                                         .formatted(cluster.name(), cluster.reached(), cluster.nodes()))
                                 .toList()),
                         lossText(),
+                        some(groupsDown),
                         undoText());
     }
 
@@ -115,7 +119,7 @@ public record FaultReport(
 
     private String stopText(@Nullable Stop stop) {
         return stop == null
-                ? "never"
+                ? "never, because no evidence had reached the gate's limits before the last machine began"
                 : "%s, %s: %s"
                         .formatted(
                                 time(stop.at()),
@@ -133,8 +137,8 @@ public record FaultReport(
                 (undo.automatic() ? "started by the policy on " : "if an operator starts it after the last fault, on ")
                         + time(undo.started());
         return undo.finished() == null
-                ? "%s: it does not finish, because only %d of the machines can restart"
-                        .formatted(start, undo.restarts())
+                ? "%s: it does not finish, because %s of the machines can restart"
+                        .formatted(start, undo.restarts() == 0 ? "none" : "only " + undo.restarts())
                 : "%s: it takes %s and %d restart%s, each in its maintenance window; rollout undo --now does not wait for those"
                         .formatted(
                                 start,

@@ -12,6 +12,7 @@ import io.hotfleet.health.Observation;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.node.signal.ActiveFault;
 import io.hotfleet.node.signal.SimulatedSignals;
+import io.hotfleet.planner.cluster.FleetOutages;
 import io.hotfleet.planner.cluster.OutageFigures;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.VirtualTime;
@@ -289,9 +290,9 @@ public final class FaultyUpdate implements Conditions, VirtualTime.Observer {
     }
 
     private FaultReport report(FaultReport.@Nullable Undo undo) {
-        Map<String, OutageFigures> figures = site.downtimes()
-                .count(PlannerInput.layouts(input.fleet()), List.of(), Minutes.NEVER)
-                .clusters();
+        FleetOutages.Result outages = site.downtimes()
+                .count(PlannerInput.layouts(input.fleet()), input.fleet().groups(), Minutes.NEVER);
+        Map<String, OutageFigures> figures = outages.clusters();
         List<FaultReport.Cluster> clusters = fleet.context()
                 .topology()
                 .clusters()
@@ -315,6 +316,10 @@ public final class FaultyUpdate implements Conditions, VirtualTime.Observer {
                         .toList(),
                 lastRing(),
                 clusters,
+                outages.groups().entrySet().stream()
+                        .filter(group -> !group.getValue().isEmpty())
+                        .map(Map.Entry::getKey)
+                        .toList(),
                 onsets.size(),
                 Collections.min(onsets.values()),
                 finding,

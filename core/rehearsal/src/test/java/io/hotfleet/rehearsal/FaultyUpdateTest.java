@@ -40,6 +40,17 @@ class FaultyUpdateTest {
         assertThat(report.undo().finished()).isBetween(report.firstFault(), Instant.parse("2026-11-15T04:00:00Z"));
     }
 
+    @Test
+    void aPairThatLosesBothMembersIsNamed() {
+        FaultReport report = rehearseFile("""
+                servers: ["web-[1-2]"]
+                neverTogether: [{name: shop, machines: ["web-[1-2]"]}]
+                policy: {clusterSoak: 0m, rings: [{name: all, share: 100%}]}
+                """, HOTPATCH);
+
+        assertThat(report.text()).contains("Groups down  shop\n");
+    }
+
     /// The pilot is down at first, and reports its stop error when it is back.
     @Test
     void aRolloutThatIsHeldAndThenStoppedShowsBoth() {
