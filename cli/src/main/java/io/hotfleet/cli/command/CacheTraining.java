@@ -20,7 +20,6 @@ final class CacheTraining {
               - {name: db, witness: cloud, nodes: [{name: [db-1, db-2], runsOn: hv-1}, {name: db-3, runsOn: hv-3}]}
             servers: [{name: web-1, runsOn: hv-2}, {name: web-2, runsOn: hv-3}]
             neverTogether: [{name: web, machines: [web-1, web-2]}]
-            policy: {failureGate: auto, healthFindings: hold, clusterSoak: 30m}
             """;
 
     private static final int CLUSTERS = 250;
@@ -61,7 +60,7 @@ final class CacheTraining {
         Path rings = Files.writeString(
                 output.resolve("rings.yaml"),
                 clusteredFleet()
-                        + "servers: [{name: \"s-[0001-2000]\", window: {day: sunday, start: \"01:00\", hours: 5}}]\npolicy: {failureGate: auto, otherUpdates: with-restart, clusterSoak: 30m, rings: [{name: test, machines: [s-0001], soak: 1d}, {name: pilot, share: 5%, perRole: 1, soak: 1d}, {name: broad, share: 100%, batch: 25%, batchSoak: 2h}]}\n");
+                        + "servers: [{name: \"s-[0001-2000]\", window: {day: sunday, start: \"01:00\", hours: 5}}]\npolicy: {rings: [{name: test, machines: [s-0001], soak: 1d}, {name: pilot, share: 5%, perRole: 1, soak: 1d}, {name: broad, share: 100%, batch: 25%, batchSoak: 2h}]}\n");
         String fleet = examples.resolve("contoso.yaml").toString();
         String scenario = Files.writeString(
                         output.resolve("scenario.yaml"),

@@ -59,7 +59,6 @@ public final class GeneratedEstate {
                "rings": [{"name": "test", "machines": ["test-*"], "soak": "1d"},
                  {"name": "pilot", "share": "5%", "perRole": 1, "soak": "2d"},
                  {"name": "broad", "share": "100%", "batch": "50%", "batchSoak": "1h"}],
-               "failureGate": "auto", "healthFindings": "hold", "clusterSoak": "30m", "otherUpdates": "with-restart",
                "freezes": [{"name": "stocktaking", "from": "2026-06-26", "to": "2026-07-03"}]}}""";
 
     private final Random random;

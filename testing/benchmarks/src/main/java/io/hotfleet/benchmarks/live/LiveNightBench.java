@@ -35,7 +35,7 @@ public final class LiveNightBench {
     /// No machine falls silent while a slow build works.
     private static final String DEFINITION = """
             {%s, "heartbeatSeconds": 3600,
-             "policy": {"failureGate": {"number": 0, "auto": true}, "clusterSoakMinutes": 30}}""".formatted(CLOCK);
+             "policy": {"rings": [{"name": "all", "sharePercent": 100}], "clusterSoakMinutes": 30}}""".formatted(CLOCK);
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration QUIET_SPAN = Duration.ofSeconds(5);

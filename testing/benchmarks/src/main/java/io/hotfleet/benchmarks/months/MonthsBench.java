@@ -44,12 +44,6 @@ public final class MonthsBench implements Callable<Integer> {
             - {name: test, machines: ["test-*"], soak: 1d}
             - PILOTS
             - {name: broad, share: 100%BATCHES}
-          healthFindings: hold
-          clusterSoak: 30m
-          whenLate: continue
-          ifRestartNeeded: fall-back
-          otherUpdates: with-restart
-          knownIssues: warn
           failureGate:\s""";
 
     /// The policies of `hotfleet init --from`, for a table without and with patch groups.
@@ -92,7 +86,9 @@ public final class MonthsBench implements Callable<Integer> {
     @Option(names = "--seed", description = "the first seed (default: 1)")
     private long seed = 1;
 
-    @Option(names = "--gate", description = "the failureGate as in a fleet file, such as '{number: 0}' (default: auto)")
+    @Option(
+            names = "--gate",
+            description = "a further limit of the failure gate, such as '{number: 0}' (default: auto, which adds none)")
     private String gate = "auto";
 
     @Option(
