@@ -28,7 +28,7 @@ final class WebBackend {
     void start() throws IOException {
         listener = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         listener.createContext("/", exchange -> respond(exchange, isBroken ? 500 : 200));
-        listener.createContext("/in-service.txt", exchange -> {
+        listener.createContext("/pool/in-service.txt", exchange -> {
             probes.incrementAndGet();
             respond(exchange, Files.exists(probeFile) ? 200 : 404);
         });
