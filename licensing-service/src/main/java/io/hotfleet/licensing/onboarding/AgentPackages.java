@@ -34,8 +34,7 @@ record AgentPackages(FleetStore fleets, Tokens tokens, PublicAddress address, On
         Secret secret = Secret.random();
         return real(fleet).flatMap(live -> {
             ObjectNode settings = settings(fleet);
-            return Panache.withTransaction(
-                            () -> tokens.create(live, request, secret).invoke(token -> token.membersOnly = true))
+            return Panache.withTransaction(() -> tokens.create(live, request, secret))
                     .flatMap(token -> zip(settings.put("token", secret.text())
                             .put(
                                     "expires",

@@ -6,12 +6,14 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
 
-/// How a token is wanted: for how many hours (a day unless told), and for how many machines (1,000).
+/// How a token is wanted: for how many hours (a day unless told), and for how many machines (1,000). It enrols
+/// only the fleet's machines, unless `membersOnly` is false.
 @JsonBody
 record TokenRequest(
         @Name String label,
         @Min(1) @Max(TokenRequest.HOURS_MAX) Integer validHours,
-        @Min(1) @Max(TokenRequest.USES_MAX) Integer usesMax) {
+        @Min(1) @Max(TokenRequest.USES_MAX) Integer usesMax,
+        Boolean membersOnly) {
     private static final int HOURS_DEFAULT = 24;
     static final int HOURS_MAX = 365 * 24;
     private static final int USES_DEFAULT = 1_000;

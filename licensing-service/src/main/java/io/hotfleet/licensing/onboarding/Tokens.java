@@ -42,6 +42,7 @@ class Tokens implements PanacheRepositoryBase<OnboardingToken, UUID> {
         token.createdAt = clock.instant();
         token.expiresAt = token.createdAt.plus(request.validity());
         token.usesMax = request.uses();
+        token.membersOnly = !Boolean.FALSE.equals(request.membersOnly());
         String receiver = caller.get().subject();
         return Panache.withTransaction(() -> persist(token))
                 .invoke(() ->

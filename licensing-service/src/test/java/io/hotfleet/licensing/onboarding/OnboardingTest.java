@@ -134,6 +134,13 @@ class OnboardingTest {
     }
 
     @Test
+    void byDefaultATokenEnrolsNoServerThatTheFleetLacks() {
+        String secret = json("{}").post(TOKENS).then().extract().jsonPath().getString("secret");
+
+        connect(secret, "hw-1", "stranger").statusCode(422);
+    }
+
+    @Test
     void aTokenLetsInAsManyAsItSays() {
         String secret = token("{\"usesMax\": 1}").getString("secret");
         connect(secret, "hw-1", "web-1").statusCode(201);
@@ -186,7 +193,7 @@ class OnboardingTest {
 
     @Test
     void theScriptConnectsWithATokenOfItsOwn() {
-        String script = json("{\"validHours\": 2}")
+        String script = json("{\"validHours\": 2, \"membersOnly\": false}")
                 .post(FLEET + "/onboarding-scripts")
                 .then()
                 .statusCode(200)
@@ -312,8 +319,14 @@ class OnboardingTest {
                 .statusCode(200);
     }
 
+    /// With this token, machines register themselves.
     private static JsonPath token(String wanted) {
-        return json(wanted).post(TOKENS).then().statusCode(201).extract().jsonPath();
+        return json(wanted.replace("}", wanted.equals("{}") ? "" : ", ") + "\"membersOnly\": false}")
+                .post(TOKENS)
+                .then()
+                .statusCode(201)
+                .extract()
+                .jsonPath();
     }
 
     private static ValidatableResponse connect(String secret, String hardwareId, String machine) {

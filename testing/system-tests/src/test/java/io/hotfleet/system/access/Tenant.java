@@ -21,7 +21,8 @@ record Tenant(String path, String secret, Api licensing, Api patch) {
                 , "strategy": "CUMULATIVE",
                 "policy": {"rings": [{"name": "all", "sharePercent": 100, "soakMinutes": 0}]}}""");
         patch.change("PUT", path + "/machines", machines(Stream.of("web-1", "web-2", "sql-1")));
-        JsonNode token = licensing.change("POST", path + "/onboarding-tokens", "{\"usesMax\": 10}");
+        JsonNode token =
+                licensing.change("POST", path + "/onboarding-tokens", "{\"usesMax\": 10, \"membersOnly\": false}");
         return new Tenant(path, token.path("secret").asText(), licensing, patch);
     }
 
