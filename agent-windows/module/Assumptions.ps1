@@ -18,6 +18,8 @@ function Test-Assumption([pscustomobject] $Answers) {
     $hadTrouble = $Answers.failure.trouble
     $wasClean = $start -and "$($start.events.value)" -notmatch 'unclean|bugcheck'
     $wasRolledBack = $start -and -not $package -and ($history.ResultCode -eq $Failed -or $last.search.value.isOffered)
+    # A definition keeps its KB, and some are offered again at once, so that offer says nothing about the verification.
+    $hasReturned = $offer.isDefinition -and $last.search.value.isOffered
     $queries = @($before, $after, $last | Where-Object { $_ } | ForEach-Object { $_.build, $_.pending, $_.servicing, $_.package, $_.isHotFix, $_.history })
 
     New-Assumption 'A scheduled task runs the scripts as SYSTEM, in a 64-bit process.' $task ($task.isSystem -and $task.is64Bit)
@@ -39,7 +41,7 @@ function Test-Assumption([pscustomobject] $Answers) {
         ($after.search.value.RebootRequired -or $after.package.value.State -eq 'InstallPending')
     New-Assumption 'The System log shows a clean shutdown and a start.' $wasClean ("$($start.events.value)" -match 'start.*shutdown')
     New-Assumption 'After the restart, AutoLogonChecked exists and no restart or servicing is pending.' $start $start.isFinished.value
-    New-Assumption "The agent's verification finds the installed update." ($isVerified -or ($isInstalled -and $Answers.verification -and -not $wasRolledBack)) $isVerified
+    New-Assumption "The agent's verification finds the installed update." ($isVerified -or ($isInstalled -and $Answers.verification -and -not $wasRolledBack -and -not $hasReturned)) $isVerified
     New-Assumption 'The update history lists the installation, with the KB in its title.' $isVerified ($history.Operation -eq $Installation -and $history.ResultCode -eq $Succeeded)
     New-Assumption 'Title and category show whether an update is a cumulative update or hotpatch, whose package has the KB in its manifest.' `
         ($isVerified -and $offer -and -not $last.package.failure) ($offer.isRelease -eq [bool] $package)

@@ -216,7 +216,9 @@ function Get-OpenCommand {
 function Request-Slot([string] $Holder, [string] $Step) {
     $answer = Invoke-PatchService PUT "slots/{machine}$(if ($Step) { "?step=$Step" })" @{ holder = $Holder; seconds = 3600 * $SlotHours }
     if ($answer.Body.type -eq 'urn:hotfleet:problem:command-withdrawn') { return @{ Refusal = "the command was withdrawn: $($answer.Body.detail)"; Code = 'WITHDRAWN' } }
-    if ($answer.Status -eq 409) { return @{ Refusal = "the slot was denied: $($answer.Body.detail)" } }
+    if ($answer.Status -eq 409) {
+        return @{ Refusal = "the slot was denied: $($answer.Body.detail)"; IsLate = $answer.Body.type -eq 'urn:hotfleet:problem:window-ended' }
+    }
     $slot = Get-Body $answer
     if ($slot.holder -ne $Holder -or -not $slot.until) { throw "patch-service returned an unexpected response to the slot request of $Holder." }
     @{ Step = $slot.step }

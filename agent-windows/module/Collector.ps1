@@ -1,7 +1,7 @@
 # Collects the inventory of many servers, with one remote job for each.
 #
-# The subfolder holds one run. Before a server is contacted, the previous run's files are deleted and every server is
-# listed as not collected. So however a run ends, hotfleet check sees every server, and no outdated fact.
+# A run replaces the files of the servers that it reads, and leaves all others, so that several runs add up. Before a
+# server is contacted, it is listed as not collected. So however a run ends, hotfleet check sees every server.
 # Names from the list and from the servers' replies become file names only after validation.
 
 $CollectionFolder = 'collected'
@@ -25,6 +25,14 @@ function Get-InventoryFile([string] $Folder) {
 # A spreadsheet must not take the text for a formula.
 function Format-Cell([string] $Text) {
     '"' + ($Text -replace '\p{Cc}+', ' ' -replace '^(?=[=+@-])', "'").Replace('"', '""') + '"'
+}
+
+# The servers that earlier runs could not read, and that this one does not try.
+function Get-EarlierFailure([string] $Folder, [string[]] $Names) {
+    $path = Join-Path $Folder $FailureFile
+    if (-not (Test-Path -LiteralPath $path)) { return }
+    Import-Csv -LiteralPath $path | Where-Object { $_.name -notin $Names } |
+        ForEach-Object { [pscustomobject] @{ ComputerName = $_.name; Status = 'Failed'; Detail = $_.error } }
 }
 
 # A table that has only names makes hotfleet check list these machines with unknown facts.
@@ -65,6 +73,7 @@ function Save-Inventory([hashtable] $Run, [pscustomobject] $Result, [pscustomobj
     $first = $Run.machines[$Inventory.machine]
     if (-not $first) {
         $Run.machines[$Inventory.machine] = @{ listedAs = $Result.ComputerName; hardwareId = $Inventory.hardwareId }
+        foreach ($kind in $MachineFileKinds) { [IO.File]::Delete((Get-InventoryPath $Run.folder $Inventory.machine $kind)) }
     } elseif ($first.hardwareId -ne $Inventory.hardwareId) {
         throw "The server reports the name $($Inventory.machine), but so does the different machine $($first.listedAs)."
     }
@@ -99,9 +108,9 @@ function Invoke-HotfleetCollection([string] $Folder, [string[]] $Names, [hashtab
     $results = @($Names | ForEach-Object {
         [pscustomobject] @{ ComputerName = $_; Status = 'Failed'; Machine = $null; Detail = 'The collection was interrupted.' }
     })
-    Get-InventoryFile $run.folder | ForEach-Object { [IO.File]::Delete($_.FullName) }
-    Write-FailureFile $run.folder $results
+    $earlier = @(Get-EarlierFailure $run.folder $Names)
+    Write-FailureFile $run.folder ($earlier + $results)
     Write-OtherExportWarning $Folder
-    try { Invoke-OnEachServer $run $results $ThrottleLimit } finally { Write-FailureFile $run.folder $results }
+    try { Invoke-OnEachServer $run $results $ThrottleLimit } finally { Write-FailureFile $run.folder ($earlier + $results) }
     $results
 }

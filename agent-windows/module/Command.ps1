@@ -3,6 +3,8 @@
 # Each step returns the next one, or its own name to wait for a later run.
 
 $StepAttemptsMax = 3
+# The error of a server that lacks Extended Security Updates.
+$LicenceRefusal = '0x80070661'
 $WaitMinutesMax = 60
 $LateMinutesMax = 15
 $ChangingSteps = 'download', 'drain', 'install', 'restart'
@@ -173,6 +175,8 @@ function Invoke-Attempt($State, $Work) {
     } catch {
         # Each drain moves roles, so patch-service decides when to try again.
         if ($Work.step -eq 'drain') { return Stop-FailedStep $Work "the drain failed: $(Format-Failure $_)" }
+        # Windows refuses again for as long as the licence is missing.
+        if ((Test-InInstaller $Work) -and (Format-Failure $_) -match $LicenceRefusal) { return Stop-FailedStep $Work "Windows refused the update: $(Format-Failure $_)" }
         $trouble = Get-TroubleCode $_
         if (Test-Exhausted $Work) { return Stop-FailedStep $Work "the step $($Work.step) failed $StepAttemptsMax times: $(Format-Failure $_)" $trouble }
         # Only the next command downloads the update again.

@@ -132,11 +132,16 @@ function Read-MachineReport {
         # RSAT installs Get-WindowsFeature on clients, where it fails.
         if (-not $isClient -and (Get-Command Get-WindowsFeature -ErrorAction SilentlyContinue)) {
             $roleOfFeature = [ordered] @{
-                'UpdateServices' = 'wsus'; 'AD-Domain-Services' = 'domain-controller'; 'Hyper-V' = 'hyper-v'; 'RDS-RD-Server' = 'rds'; 'Web-Server' = 'web-server'
+                'UpdateServices' = 'wsus'; 'Hyper-V' = 'hyper-v'; 'RDS-RD-Server' = 'rds'; 'Web-Server' = 'web-server'
             }
             foreach ($feature in $roleOfFeature.Keys) {
                 if ((Get-WindowsFeature $feature -ErrorAction Stop).Installed) { $roles += $roleOfFeature[$feature] }
             }
+        }
+        # The feature AD-Domain-Services is also installed before a promotion and after a demotion.
+        if ($computer.DomainRole -in 4, 5) {
+            $roles += 'domain-controller'
+            if (Test-ReadOnlyController) { $roles += 'read-only-controller' }
         }
         # Many applications bring the Express edition with them, which cannot stand for a database server.
         $sql = 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server'

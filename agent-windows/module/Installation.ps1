@@ -74,7 +74,12 @@ function Resolve-Installation([pscustomobject] $State, [pscustomobject] $Work) {
     if ($receipt.commandOutdated) { return Stop-Work $Work DEFERRED 'a newly offered update can share this restart' COMMAND_OUTDATED }
     $search = Search-MissingUpdate
     $beginMs = Get-NowMs
-    if ($receipt -and -not $Work.isForOthers -and (Install-ServicingStack $search $receipt.withheld)) { $search = Search-MissingUpdate }
+    $stack = if ($receipt -and -not $Work.isForOthers) { Find-ServicingStack $search $receipt.withheld }
+    if ($stack) {
+        $next = Install-ServicingStack $Work $stack
+        if ($next) { return $next }
+        $search = Search-MissingUpdate
+    }
     $refusal = if ($Work.isForOthers) { Get-OtherRefusal $Work @(Select-Update $Work.kb $search.Updates) }
     if ($refusal) { return Stop-Work $Work FAILED $refusal }
     $update = Find-NeededUpdate $Work.kb $search

@@ -84,18 +84,24 @@ function Install-OtherUpdate([pscustomobject] $State, [pscustomobject] $Search) 
 }
 
 # Server 2016 is offered its cumulative update only after the servicing stack update, which later versions include in
-# the cumulative update. So it is installed under every policy, unless its KB is withheld. Returns whether one was.
-function Install-ServicingStack([pscustomobject] $Search, [string[]] $Withheld) {
+# the cumulative update. So it is installed under every policy, unless its KB is withheld.
+function Find-ServicingStack([pscustomobject] $Search, [string[]] $Withheld) {
     $stacks = @($Search.Updates | Where-Object { (Test-ServicingStack $_) -and (ConvertTo-Offer $_).kb -notin $Withheld })
-    if (-not $stacks.Count) { return $false }
+    if (-not $stacks.Count) { return }
     $installer = Get-InstallerState
-    if ($installer.IsBusy -or $installer.NeedsRestart -or (Get-HealthScriptProblem BeforeDrain)) { return $false }
-    $newest = Find-Update @(Get-UpdateKb $stacks)[0] $stacks
-    Write-AgentLog INFO "Installing the prerequisite $($newest.Title)"
-    Approve-License $newest
-    Save-Update $newest
-    Install-Update $newest
-    $true
+    if ($installer.IsBusy -or $installer.NeedsRestart -or (Get-HealthScriptProblem BeforeDrain)) { return }
+    Find-Update @(Get-UpdateKb $stacks)[0] $stacks
+}
+
+# Returns the next step if the command may not go on. Such an update cannot be removed, so the agent asks again after
+# its download. It does so as DOWNLOAD, because the command itself can still be withdrawn afterwards.
+function Install-ServicingStack([pscustomobject] $Work, [object] $Update) {
+    Approve-License $Update
+    Save-Update $Update
+    $slot = Request-SlotStep DOWNLOAD
+    if ($slot.Refusal) { return Stop-Work $Work DEFERRED $slot.Refusal $slot.Code }
+    Write-AgentLog INFO "Installing the prerequisite $($Update.Title)"
+    Install-Update $Update
 }
 
 # DEFERRED means that the update was not tried, or that its result is unknown.

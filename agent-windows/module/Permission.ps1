@@ -30,7 +30,8 @@ function Resolve-Permission([pscustomobject] $State, [pscustomobject] $Work) {
         $slot = Request-Slot 'agent' (Get-SlotStep $Work)
         if ($slot.Refusal) {
             $Work.slot = $held
-            return Stop-Work $Work DEFERRED $slot.Refusal $slot.Code
+            $lacksOnlyRestart = $slot.IsLate -and $Work.step -eq 'restart' -and -not (Test-OnlyRestart $Work)
+            return Stop-Work $Work DEFERRED $slot.Refusal $(if ($lacksOnlyRestart) { 'WINDOW_ENDED' } else { $slot.Code })
         }
         # Until the slot is taken, the command can be withdrawn. A snapshot can bring back one that has ended.
         $mayHaveEnded = -not $held -or $State.mustProbe -or (Test-OnlyPrepared $Work)

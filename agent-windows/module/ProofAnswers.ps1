@@ -34,6 +34,7 @@ function Read-SearchAnswer([string] $Kb) {
     $isRelease = $update -and (Test-WindowsRelease $update)
     [pscustomobject] @{
         isComplete = $search.IsComplete; isOffered = [bool] $update; isRelease = $isRelease
+        isDefinition = $update -and (Get-UpdateClassification $update) -eq 'DEFINITION'
         Title = "$(if ($isRelease) { $update.Title })"; Categories = "$($update.Categories | ForEach-Object { $_.CategoryID })"; RebootRequired = [bool] $update.RebootRequired
         RebootBehavior = $update.InstallationBehavior.RebootBehavior; Impact = $update.InstallationBehavior.Impact
     }

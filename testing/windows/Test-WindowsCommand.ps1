@@ -10,8 +10,8 @@ allows a restart. Run it in an elevated Windows PowerShell 5.1; the loopback ser
 param([Parameter(Mandatory)] [string] $Agent, [string] $Pwsh = 'pwsh', [int] $CommandMinutes = 20)
 
 . "$PSScriptRoot/Checks.ps1"
+. "$PSScriptRoot/SmallUpdate.ps1"
 $vmName = "hotfleet-test-$(Get-Random)"
-$MaliciousSoftwareRemovalTool = 'KB890830'
 
 # Returns the installer's options. Each script appends its phase to one file.
 function New-ScriptOption {
@@ -37,12 +37,6 @@ function Invoke-AgentCommand([int] $Id, [string] $Kb) {
 }
 
 # Defender's definitions come last. They keep their KB, so a newer one may be offered while the agent verifies the first.
-function Find-SmallUpdate {
-    & (Import-Module "$package/module/Hotfleet.psm1" -PassThru -Force) {
-        Get-OfferedUpdate | Sort-Object { (Get-UpdateClassification $_) -eq 'DEFINITION' }, { $_.MaxDownloadSize } | ForEach-Object { ConvertTo-Offer $_ }
-    } | Where-Object { $_.kb -and $_.classification -ne 'FEATURE' -and (-not $_.mayRestart -or $_.kb -eq $MaliciousSoftwareRemovalTool) } | Select-Object -First 1
-}
-
 function Test-Refusal {
     Invoke-AgentCommand 1 'KB9999999'
     $result = Get-Result 1
@@ -51,12 +45,12 @@ function Test-Refusal {
 }
 
 function Test-Installation {
-    $offer = Find-SmallUpdate
+    $offer = Find-SmallUpdate $package -WithoutRestart
     if (-not $offer) { return 'Skipped: the installation, because Windows offers no update that needs no restart' }
     Invoke-AgentCommand 2 $offer.kb
     $result = Get-Result 2
     $needsRestart = $result.code -in 'RESTART_PENDING', 'NEEDS_RESTART'
-    $isReplaced = $result.code -in 'NOT_IN_EFFECT', 'NOT_OFFERED' -and $offer.classification -eq 'DEFINITION'
+    $isReplaced = Test-ReturnedDefinition $offer ($result.code -in 'NOT_IN_EFFECT', 'NOT_OFFERED')
     if ($needsRestart -or $isReplaced) { return "Skipped: the installation of $($offer.kb), because $($result.state)" }
     Assert-That ($result.outcome -eq 'INSTALLED') "$($offer.kb) is installed and verified"
     if ($result.outcome -ne 'INSTALLED') { return }

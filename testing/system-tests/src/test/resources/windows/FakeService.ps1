@@ -3,7 +3,7 @@
 #
 # As patch-service does, it lists a command until it is answered, ignores a report whose number it has seen, and issues a
 # deferred command again. With `withdraws` set, it withdraws the command at any step before FINISH. It refuses the step
-# `refuses`, and with `ignoresSteps` it is as old as 0.7.0.
+# `refuses`, and with `windowEnded` the restart. With `ignoresSteps` it is as old as 0.7.0.
 
 function global:Save-Fake { }
 function global:Start-Sleep([int] $Seconds) { $Fake.nowMs += 1000L * $Seconds }
@@ -32,6 +32,9 @@ function Receive-FakeSlotRequest([string] $Holder, [string] $Step) {
     if ($service.steps -is [array]) { $service.steps += $Step }
     if ($service.withdraws -and $Step -and $Step -ne 'FINISH') {
         return @{ Status = 409; Body = @{ type = 'urn:hotfleet:problem:command-withdrawn'; detail = 'the rollout is paused' } }
+    }
+    if ($service.windowEnded -and $Step -eq 'FINISH') {
+        return @{ Status = 409; Body = @{ type = 'urn:hotfleet:problem:window-ended'; detail = 'the window has ended' } }
     }
     if ($Step -and $Step -eq $service.refuses) { return @{ Status = 409; Body = @{ type = 'urn:hotfleet:problem:slot-refused'; detail = 'not now' } } }
     $service.slotUntilMs = $Fake.nowMs + 4 * $HourMs

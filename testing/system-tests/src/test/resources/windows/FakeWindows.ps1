@@ -224,7 +224,7 @@ function Get-CimInstance {
     param([Parameter()] $ClassName, $Namespace = 'root\cimv2', $Filter, $OperationTimeoutSec)
     if ($ClassName -eq $Fake.brokenClass) { throw "Invalid class ${Namespace}:$ClassName" }
     switch ($ClassName) {
-        Win32_ComputerSystem { @{ DNSHostName = $Fake.name; Domain = $Fake.domain; Manufacturer = 'Contoso' } }
+        Win32_ComputerSystem { @{ DNSHostName = $Fake.name; Domain = $Fake.domain; DomainRole = $Fake['domainRole'] ?? 3; Manufacturer = 'Contoso' } }
         Win32_ComputerSystemProduct { @{ UUID = $Fake['biosGuid'] ?? "hw-$($Fake.name)$($Fake['clone'])" } }
         Win32_SystemEnclosure { @{ SMBIOSAssetTag = $Fake.assetTag ?? 'none' } }
         Win32_Processor { @{ NumberOfCores = 8 } }
@@ -439,8 +439,15 @@ function New-FakeInstaller {
     }
 }
 
+# [MS-ADTS] 3.1.1.3.4.3: every controller has the first capability, and a read-only one also has the second.
+function New-FakeRootDse {
+    $capabilities = @('1.2.840.113556.1.4.800') + @(if ($Fake['isReadOnlyController']) { '1.2.840.113556.1.4.1920' })
+    @{ Properties = @{ supportedCapabilities = $Fake['directoryDown'] ? @() : $capabilities } }
+}
+
 function New-Object($ComObject, $TypeName, $ArgumentList) {
     if ($TypeName -eq 'System.Data.SqlClient.SqlConnection') { return New-FakeSqlConnection $ArgumentList }
+    if ($ComObject -eq 'DirectoryServices.DirectoryEntry') { return New-FakeRootDse }
     if ($ComObject -and $ComObject -eq $Fake.blockedClass) { throw 'Cannot create type. Only core types are supported in this language mode.' }
     if ($Fake.updateService -eq 'Disabled') { throw [Runtime.InteropServices.COMException]::new('Der Dienst ist deaktiviert.', 0x80070422) }
     switch ($ComObject) {

@@ -94,16 +94,51 @@ class AgentStepsTest {
                 .isEqualTo(UPDATED);
     }
 
-    /// `Show` prints what was done to the node, whether it still has its slot, and its last report.
+    @Test
+    void aRestartThatMissesItsWindowIsAllThatRemainsForTheNextOne() throws IOException {
+        String shown = run(2025, "KB5050009", """
+                $Fake.after.install = '$Fake.service.windowEnded = $true'; Invoke-FakeRun; Show
+                $Fake.calls = @(); $Fake.service.windowEnded = $false; Invoke-FakeRun 1 2; Show""");
+
+        assertThat(shown.lines())
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("pre install post-DEFERRED: DEFERRED WINDOW_ENDED"),
+                        second -> assertThat(second).endsWith("restart post-SUCCEEDED: RESTARTED"));
+    }
+
+    @Test
+    void aStopDuringItsDownloadKeepsTheServicingStackUpdateOut() throws IOException {
+        String shown = run(2016, "KB5049993", """
+                $Fake.duringDownload = '$Fake.service.withdraws = $true'; Invoke-FakeRun; Show
+                'KB5050109' -in $Fake.offers.Keys""");
+
+        assertThat(shown).startsWith(": DEFERRED WITHDRAWN").endsWith("True");
+    }
+
+    @Test
+    void aRefusalForLackOfExtendedSecurityUpdatesIsReportedWithItsCode() throws IOException {
+        String shown = run(2016, "KB5049993", """
+                $Fake.offers = @{ KB5049993 = 'fails' }; $Fake.hresult = 0x80070661; Invoke-FakeRun; Show""");
+
+        assertThat(shown)
+                .startsWith("pre install post-FAILED: FAILED 0x80070661 Windows refused")
+                .containsPattern("refused.*0x80070661");
+    }
+
     private String onNode(String script) throws IOException {
+        return run(2025, "KB5050009 -InCluster", script);
+    }
+
+    /// `Show` prints what was done to the node, whether it still has its slot, and its last report.
+    private String run(int year, String command, String script) throws IOException {
         return Server.create(SHELL, folder, "sql-1").inModule("""
                 . $FakeFolder/FakeService.ps1
                 . $FakeFolder/FakeScripts.ps1
                 function Sync-Status { }
                 function Watch-Machine { }
                 function Show { "$($Fake.calls)$(if ($Fake.service.slotUntilMs) { ' (slot)' }): $($Fake.service.reports[-1])" }
-                Set-FakeVersion 2025; Initialize-FakeAgent INSTALL KB5050009 -InCluster
+                Set-FakeVersion %d; Initialize-FakeAgent INSTALL %s
                 Set-FakeOption @{ PreScript = 'stop'; PostScript = 'start' }
-                """ + script);
+                """.formatted(year, command) + script);
     }
 }

@@ -42,11 +42,21 @@ class AgentSurveyTest {
     void onlyAControllerReportsItsDomain() throws IOException {
         assertThat(shown("""
                 function Show { "domain: $((ConvertFrom-Json (Read-MachineReport)).facts.PSObject.Properties['domain']?.Value)".Trim() }
-                function global:Get-WindowsFeature([string] $Name) { @{ Installed = $Name -in $Fake.features } }
                 $Fake.domain = 'Corp.Example'; Show
-                $Fake.features = @('AD-Domain-Services'); Show
-                $Fake.domain = 'WORKGROUP'; Show
-                Remove-Item function:Get-WindowsFeature""")).containsExactly("domain:", "domain: corp.example", "domain:");
+                $Fake.domainRole = 5; Show
+                $Fake.domain = 'WORKGROUP'; Show""")).containsExactly("domain:", "domain: corp.example", "domain:");
+    }
+
+    @Test
+    void aServerIsAControllerOnlyOnceItIsPromoted() throws IOException {
+        assertThat(shown("""
+                function Show { "roles: $((ConvertFrom-Json (Read-MachineReport)).facts.roles)".Trim() }
+                function global:Get-WindowsFeature([string] $Name) { @{ Installed = $Name -eq 'AD-Domain-Services' } }
+                Show
+                $Fake.domainRole = 4; Show
+                $Fake.isReadOnlyController = $true; Show
+                Remove-Item function:Get-WindowsFeature"""))
+                .containsExactly("roles:", "roles: domain-controller", "roles: domain-controller read-only-controller");
     }
 
     /// DISM writes no history, so the entry of the first installation must not be blamed for the second.

@@ -39,7 +39,7 @@ class CollectorTest {
     Path folder;
 
     @Test
-    void everyServerAppearsInTheCheckAndNoneWithOutdatedFacts() throws IOException {
+    void everyServerAppearsInTheCheckAndALaterRunErasesNone() throws IOException {
         server("registry-01", windows -> windows.put("domain", "contoso.example")
                 .put("arcError", "An update exists"));
         server("prn", windows -> windows.put("vbs", 0)
@@ -73,12 +73,11 @@ class CollectorTest {
         Result second = collect("Collect -ComputerName prn" + STATUS);
 
         assertThat(second.succeeded().lines()).containsExactly("prn Failed", "2");
-        assertThat(files()).containsExactly("not-collected.csv", "notes.md");
+        assertThat(files()).contains("not-collected.csv", "notes.md", "registry-01.contoso.example.registry.json");
         assertThat(check("--strict"))
-                .singleElement()
-                .asString()
-                .startsWith("prn,")
-                .contains("UNKNOWN");
+                .hasSize(3)
+                .anyMatch(row -> row.startsWith("prn,") && row.contains("windows-server-2025"))
+                .anyMatch(row -> row.startsWith("denied,") && row.contains("UNKNOWN"));
     }
 
     @Test
@@ -122,7 +121,7 @@ class CollectorTest {
         assertThat(check())
                 .anyMatch(row -> row.startsWith("liar,"))
                 .anyMatch(row -> row.startsWith("node,"))
-                .contains("../up,,,LEFT_OUT,,,,");
+                .contains("../up,,,LEFT_OUT,,,,,");
     }
 
     @Test
