@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "The same fleet, period, seed and catalogue give the same report, byte for byte.",
-            "Example: hotfleet rehearse examples/contoso.yaml --next --html report.html"
+            "Example: hotfleet rehearse examples/contoso.yaml --html report.html"
         })
 final class RehearseCommand implements Callable<Integer> {
     private static final int RUNS_MAX = RehearsalParameters.RUNS_MAX;
@@ -50,7 +50,7 @@ final class RehearseCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "MONTH",
             converter = MonthConverter.class,
-            description = "the first month (default: 2025-01)")
+            description = "the first month (default: the next month, or 2025-01 if only --to is given)")
     private YearMonth from;
 
     @Option(
@@ -60,7 +60,7 @@ final class RehearseCommand implements Callable<Integer> {
             description = "the last month (default: 2025-12, or a period of twelve months if --from is after 2025)")
     private YearMonth to;
 
-    @Option(names = "--next", description = "rehearse the twelve months after the current one")
+    @Option(names = "--next", description = "rehearse the twelve months after the current one, which is the default")
     private boolean next;
 
     @Option(
@@ -128,9 +128,6 @@ final class RehearseCommand implements Callable<Integer> {
         server.check();
         Map<String, OutputFile> wanted = detail ? outputs.checked() : details.applyTo(outputs.checked());
         RehearsalRequest request = request();
-        if (!next && from == null && to == null && faulty == null && Messages.onTerminal()) {
-            Messages.print("this rehearses 2025; add --next for the coming twelve months");
-        }
         ReportOutputs.requireApart(wanted, request.files());
         if (request.releases() != null) {
             ReportOutputs.requireApart(wanted, List.of(request.releases()));
@@ -176,7 +173,7 @@ final class RehearseCommand implements Callable<Integer> {
         if (next && (from != null || to != null)) {
             throw Failure.badInput("--next cannot be combined with --from or --to");
         }
-        YearMonth first = next
+        YearMonth first = from == null && to == null
                 ? ComingYear.from(Instant.now())
                 : Objects.requireNonNullElse(from, RehearsalParameters.FROM_DEFAULT);
         YearMonth last = to == null ? RehearsalParameters.defaultEnd(first) : to;

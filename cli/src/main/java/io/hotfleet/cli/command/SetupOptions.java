@@ -259,7 +259,7 @@ final class SetupOptions {
             Messages.print("warning: the questions above are open; run init again with --force and their options");
         }
         Messages.print("machines: " + proposal.machines()
-                + (folded ? "" : "; these files also suit rehearse --next, stress and plan"));
+                + (folded ? "" : "; these files also suit rehearse, stress and plan"));
         Messages.print((output.standardOutput() ? "" : "wrote " + name + "; ") + "next, run: " + command);
     }
 

@@ -1,7 +1,7 @@
 # A Hotfleet fleet file. Replace the example machines with your own, then run:
 #
 #   hotfleet check FILE              which machines can be hotpatched, and what blocks the others
-#   hotfleet rehearse FILE --next    restarts, downtime and cost of the next twelve months
+#   hotfleet rehearse FILE           restarts, downtime and cost of the next twelve months
 #   hotfleet apply FILE --dry-run    what would change if this became a live fleet
 #
 # Name inventory exports after FILE to use measured facts. docs/fleet-file.md lists every field.
@@ -76,7 +76,7 @@ policy:
   # whenLate: continue              # a late server in production does not cost a later ring its month; or wait
   # ifRestartNeeded: fall-back      # a machine that cannot take the hotpatch gets the cumulative update; or hold
   # otherUpdates: with-restart      # .NET security updates come with the next update that restarts; or install, or report
-  # knownIssues: warn               # or hold, to skip a release on the machines that its known issue affects
+  # knownIssues: by-role            # skip a release whose confirmed issue names the server's role; or hold, or warn
 
   # These are off unless you state them.
   # failureGate: {number: 0}        # stop at a fixed number or share of failures, even if they are a server's own trouble
@@ -85,4 +85,4 @@ policy:
   # These apply only to the live fleet. If you delete one of these lines, "hotfleet apply" keeps its live value.
   # installer: external             # Update Manager or Cluster-Aware Updating installs; the default is hotfleet
   # approvalRequired: true          # each rollout waits until an operator approves it
-  # slotsMax: 20                    # how many machines may hold a maintenance slot at the same time
+  # slotsMax: 20                    # how many machines may be updated at the same time

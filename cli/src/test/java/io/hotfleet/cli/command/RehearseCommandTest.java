@@ -26,6 +26,7 @@ class RehearseCommandTest {
         InProcess.Result result = InProcess.run(
                 "rehearse",
                 CONTOSO,
+                "--from=2025-01",
                 "--quiet",
                 "--json=" + folder.resolve("r.json"),
                 "--csv=" + folder.resolve("r.csv"),
@@ -58,8 +59,16 @@ class RehearseCommandTest {
     }
 
     @Test
+    void withoutAPeriodItRehearsesTheComingYear() {
+        assertThat(InProcess.run("rehearse", CONTOSO).out())
+                .contains("Forecast:")
+                .isEqualTo(InProcess.run("rehearse", CONTOSO, "--next").out());
+    }
+
+    @Test
     void theTextCanBeGerman() {
-        assertThat(InProcess.run("rehearse", CONTOSO, "--lang=de").out())
+        assertThat(InProcess.run("rehearse", CONTOSO, "--from=2025-01", "--lang=de")
+                        .out())
                 .startsWith("Probelauf für contoso, 2025")
                 .contains("Am 2025-01-01 hotpatchfähig: 124 von 134 Servern", "9.796,65");
     }

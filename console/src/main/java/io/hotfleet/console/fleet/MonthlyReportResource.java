@@ -134,7 +134,8 @@ class MonthlyReportResource {
                         List.of(),
                         0,
                         List.of(),
-                        null),
+                        null,
+                        List.of()),
                 page.zone());
     }
 

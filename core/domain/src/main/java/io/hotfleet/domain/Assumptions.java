@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// patch-service stores only the `storageResync` of a scenario.
 ///
 /// @param softRestart of clusters whose restarts skip the firmware; null where nobody told it: no figure is published
-/// @param storageResync how long a node that has returned does not count for its storage pool; null unless a file
-///     states it, because no figure is published
+/// @param storageResync how long a node that has returned does not count for its storage pool; null in a real
+///     fleet, whose agents wait for the pool itself, and in one without a pool
 /// @param roleInterruptionSeconds by type of clustered role
 /// @param otherRestartsPerYear .NET, drivers, firmware; shown apart
 public record Assumptions(
@@ -34,6 +34,9 @@ public record Assumptions(
             Map.of("generic", 30, "sql-fci", 30, "sql-ag", 10, "hyper-v", 0, "file-server", 5);
 
     public static final int SECONDS_MAX = 604_800;
+    /// How long a node of Storage Spaces Direct is taken to resynchronise. Microsoft publishes no figure.
+    public static final Span STORAGE_RESYNC = new Span(3_600, true);
+
     /// What holds where a fleet file says nothing.
     public static final Assumptions DEFAULTS = new Assumptions(null, null, null, null, null);
 

@@ -11,11 +11,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// What machines serve as, under the one name that releases and their known issues use. People write `Hyper-V`,
 /// `hyperv` or the name of a Windows feature; all of these mean the same.
 public final class MachineRole {
     public static final String DOMAIN_CONTROLLER = "domain-controller";
+    /// A machine with this role has [#DOMAIN_CONTROLLER] too.
+    public static final String READ_ONLY_CONTROLLER = "read-only-controller";
+
     public static final String HYPER_V = "hyper-v";
 
     /// Those that decide something: whether a release restarts the machine, or whom a known issue concerns.
@@ -29,6 +33,7 @@ public final class MachineRole {
     public static final String ACCEPTED =
             "a role such as wsus, domain-controller or Hyper-V: up to 255 letters, digits, spaces and . : _ # + & ' ( ) -";
 
+    private static final Set<String> OF_CONTROLLERS = Set.of(DOMAIN_CONTROLLER, READ_ONLY_CONTROLLER);
     private static final Pattern SPACING = Pattern.compile("[^\\p{L}\\p{M}\\p{N}#+&]+");
 
     /// Letters and digits alone, in lower case.
@@ -40,7 +45,8 @@ public final class MachineRole {
         Map<String, String> all = new LinkedHashMap<>();
         add(all, "wsus", "updateservices", "updateservicesservices", "windowsserverupdateservices");
         add(all, "domain-controller", "dc", "adds", "addomainservices", "activedirectorydomainservices");
-        add(all, "domain-controller", "primarydomaincontroller", "backupdomaincontroller", "rodc");
+        add(all, "domain-controller", "primarydomaincontroller", "backupdomaincontroller");
+        add(all, READ_ONLY_CONTROLLER, "rodc", "readonlydc", "readonlydomaincontroller");
         add(all, "hyper-v", "microsofthyperv", "hypervhost", "hypervserver");
         add(all, "rds", "rdsh", "remotedesktop", "remotedesktopservices", "remotedesktopsessionhost", "terminalserver");
         add(all, "rds", "rdsrdserver", "rdsconnectionbroker", "rdsgateway", "rdslicensing", "rdsvirtualization");
@@ -81,6 +87,12 @@ public final class MachineRole {
         return known != null ? known : SPACING.matcher(lower).replaceAll("-").replaceAll("^-|-$", "");
     }
 
+    /// The [#named] role, and any that it implies.
+    public static Stream<String> withImplied(String told) {
+        String role = named(told);
+        return role.equals(READ_ONLY_CONTROLLER) ? Stream.of(DOMAIN_CONTROLLER, role) : Stream.of(role);
+    }
+
     /// [Names#key] of a [#named] role, whose hyphens stand for spacing.
     public static String key(String named) {
         return Names.key(named.replace('-', ' '));
@@ -106,10 +118,10 @@ public final class MachineRole {
     /// The roles of a machine after tables and exports have stated some, or none. An export shows only that a machine
     /// is a domain controller, and a table need not repeat that, so that role is only ever added.
     public static List<String> updated(List<String> before, List<String> stated) {
-        boolean replaces = !stated.stream().allMatch("domain-controller"::equals);
+        boolean replaces = !stated.stream().allMatch(OF_CONTROLLERS::contains);
         Set<String> roles = new TreeSet<>(stated);
         before.stream()
-                .filter(role -> !replaces || role.equals("domain-controller"))
+                .filter(role -> !replaces || OF_CONTROLLERS.contains(role))
                 .forEach(roles::add);
         return roles.equals(Set.copyOf(before)) ? before : List.copyOf(roles);
     }

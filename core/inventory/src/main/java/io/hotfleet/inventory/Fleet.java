@@ -7,6 +7,7 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.windows.MachineRole;
@@ -71,7 +72,10 @@ public record Fleet(
 
     /// The policy of checks and rehearsals, which ignore the live-only settings.
     public Policy policy() {
-        return statedPolicy.withoutLiveOnly().ofNewFleet();
+        return statedPolicy
+                .withoutLiveOnly()
+                .with(PolicySetting.SLOTS_MAX, statedPolicy.slotsMax())
+                .ofNewFleet();
     }
 
     /// The machines whose restart depends on the state of others: witness hosts and the members of groups.
@@ -122,6 +126,23 @@ public record Fleet(
                 scenario);
     }
 
+    public Fleet withPolicy(DeclaredPolicy other) {
+        return new Fleet(
+                name,
+                machines,
+                clusters,
+                groups,
+                failsTogether,
+                assumptions,
+                other,
+                events,
+                diagnostics,
+                inputMessages,
+                leftOut,
+                provenance,
+                scenario);
+    }
+
     /// The messages of the diagnostics, in English.
     public List<String> conflicts() {
         return Diagnostic.messages(diagnostics);
@@ -147,7 +168,7 @@ public record Fleet(
         Map<String, String> domains = new HashMap<>();
         for (Machine machine : machines) {
             if (isController.computeIfAbsent(machine.facts(), facts -> facts.roles().stream()
-                    .map(MachineRole::named)
+                    .flatMap(MachineRole::withImplied)
                     .anyMatch(MachineRole.DOMAIN_CONTROLLER::equals))) {
                 withRole.add(machine.name());
             }

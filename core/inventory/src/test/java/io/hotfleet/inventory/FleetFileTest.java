@@ -165,13 +165,13 @@ class FleetFileTest {
 
     @Test
     void liveOnlySettingsAreReadButAreNoPartOfARehearsalsPolicy() {
-        String yaml = "servers: [a]\npolicy: {installer: external, approvalRequired: true, slotsMax: 0}";
+        String yaml = "servers: [a]\npolicy: {installer: external, approvalRequired: true}";
 
         Fleet fleet = Sources.read(yaml);
 
         assertThat(fleet.statedPolicy())
-                .extracting(DeclaredPolicy::installer, DeclaredPolicy::approvalRequired, DeclaredPolicy::slotsMax)
-                .containsExactly(Policy.Installer.EXTERNAL, true, 0);
+                .extracting(DeclaredPolicy::installer, DeclaredPolicy::approvalRequired)
+                .containsExactly(Policy.Installer.EXTERNAL, true);
         assertThat(fleet.policy()).isEqualTo(DeclaredPolicy.NONE.ofNewFleet());
         assertThat(FleetSchema.load().complaints(yaml)).isEmpty();
     }

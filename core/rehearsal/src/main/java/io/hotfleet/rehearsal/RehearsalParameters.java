@@ -36,17 +36,16 @@ public record RehearsalParameters(Period period, long seed, String pricePlan, in
                 flag("detail", or(detail, "false")));
     }
 
-    /// The first month of a request that may ask for the coming twelve months. [#defaultEnd] completes the period.
+    /// The first month of a request. One without a period is for the coming twelve months. [#defaultEnd] completes
+    /// the period.
     ///
     /// @throws InvalidInput if `next` is combined with a month
     public static String firstMonth(boolean next, String from, String to, Instant now) {
-        if (!next) {
-            return from;
-        }
-        if (or(from, null) != null || or(to, null) != null) {
+        boolean hasPeriod = or(from, null) != null || or(to, null) != null;
+        if (next && hasPeriod) {
             throw new InvalidInput("/next", "cannot be combined with from or to");
         }
-        return ComingYear.from(now).toString();
+        return hasPeriod ? from : ComingYear.from(now).toString();
     }
 
     /// The last month if none is given: the end of the default year, or twelve months for a period that begins later.

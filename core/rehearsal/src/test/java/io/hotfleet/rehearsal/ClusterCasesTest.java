@@ -93,15 +93,6 @@ class ClusterCasesTest {
     }
 
     @Test
-    void anOutageInAPoolWithoutATimeToResynchroniseIsQualified() {
-        String pool = "nodes: 2, witness: cloud, storageSpacesDirect: true";
-
-        assertThat(rehearse("", pool, "c-1 28 00:00 10:00").toString()).contains("STORAGE_RESYNC_NOT_ASSUMED");
-        assertThat(rehearse(RESYNC, pool, "c-1 28 00:00 10:00").toString())
-                .doesNotContain("STORAGE_RESYNC_NOT_ASSUMED");
-    }
-
-    @Test
     void anOutageOutsideThePeriodIsNotDroppedSilently() {
         JsonNode report = Rehearsal.of(FLEET.formatted(
                         "",

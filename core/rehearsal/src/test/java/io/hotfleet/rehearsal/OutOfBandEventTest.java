@@ -23,15 +23,14 @@ class OutOfBandEventTest {
                 fleet: birke
                 defaults: {%s, kb: %s}
                 servers:
-                  - name: dc-[1-2]
-                    roles: [domain-controller]
+                  - name: app-[1-2]
                 events:
-                  - {at: 2026-%s, machine: dc-1, install: %s}
+                  - {at: 2026-%s, machine: app-1, install: %s}
                 """.formatted(facts, before, day, kb);
         JsonNode report =
                 Rehearsal.of(fleet).from("2026-04").to("2026-05").detailed().run();
 
-        assertThat(Rehearsal.restarts(report, "dc-1", "HOTPATCH")).isEqualTo(restarts);
-        assertThat(Rehearsal.restarts(report, "dc-2", "HOTPATCH")).isEqualTo(1);
+        assertThat(Rehearsal.restarts(report, "app-1", "HOTPATCH")).isEqualTo(restarts);
+        assertThat(Rehearsal.restarts(report, "app-2", "HOTPATCH")).isEqualTo(1);
     }
 }

@@ -16,7 +16,8 @@ class RehearsalParametersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "false, , , 2025-01, 2025-12",
+        "false, , , 2027-01, 2027-12",
+        "false, , 2025-03, 2025-01, 2025-03",
         "false, 2025-07, , 2025-07, 2025-12",
         "false, 2026-01, , 2026-01, 2026-12",
         "false, 2027-04, , 2027-04, 2028-03",

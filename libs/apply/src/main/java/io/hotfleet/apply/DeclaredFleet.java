@@ -6,6 +6,7 @@ import io.hotfleet.assessment.InstalledBuilds;
 import io.hotfleet.assessment.InstallerWarnings;
 import io.hotfleet.assessment.PatchLevels;
 import io.hotfleet.assessment.SimulatedStart;
+import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
@@ -146,7 +147,8 @@ public record DeclaredFleet(
                         .formatted(check.name(), check.role()));
             }
         }
-        if (fleet.assumptions().storageResync() != null && fleet.scenario() == null) {
+        Assumptions.Span resync = fleet.assumptions().storageResync();
+        if (resync != null && !resync.equals(Assumptions.STORAGE_RESYNC) && fleet.scenario() == null) {
             warnings.add(
                     "`assumptions.storageResync` applies only to rehearsals and scenarios, and is ignored. To make the next node of a cluster wait for a fixed time, set `clusterSoak` under `policy`.");
         }

@@ -166,6 +166,9 @@ public enum ProblemType {
     /// No [slot](integrations/slots.md) can be granted, for the reason in `detail`.
     /// Fix: Retry after the time in `Retry-After`.
     SLOT_REFUSED(409, "The machine may not restart now"),
+    /// An agent has renewed its slot too late to restart its stand-alone server within the maintenance window.
+    /// Fix: Do not restart. Report `DEFERRED`, with the code `WINDOW_ENDED` if the update is installed.
+    WINDOW_ENDED(409, "The maintenance window has ended"),
     /// An agent has requested its slot for a command that was [withdrawn](rules.md#withdrawn-commands).
     /// Fix: Undo the preparations, and report `DEFERRED` with the code `WITHDRAWN`.
     COMMAND_WITHDRAWN(409, "The command was withdrawn"),

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// What is signed: of each machine whether it may hotpatch, and since when.
 @RegisterForReflection(registerFullHierarchy = true)
@@ -20,14 +21,24 @@ record Claims(String iss, FleetId fleet, Instant issuedAt, Instant validUntil, L
 
     /// `gates`: those that do not pass, the deciding one first; `from`: the minute since which they are these.
     /// `unknown`: no gate fails, but the facts for these are unknown; omitted when false.
+    /// `extendedSecurityUpdates`: that fact; omitted while it is unknown.
     record Entry(
             MachineId machine,
             boolean hotpatch,
             List<Gate> gates,
             Instant from,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unknown) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unknown,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Boolean extendedSecurityUpdates) {
         static Entry of(MachineId machine, Clearance clearance) {
-            return new Entry(machine, clearance.hotpatch(), clearance.gates(), clearance.since(), clearance.unknown());
+            return new Entry(
+                    machine,
+                    clearance.hotpatch(),
+                    clearance.gates(),
+                    clearance.since(),
+                    clearance.unknown(),
+                    clearance.extendedUpdates());
         }
     }
 

@@ -68,7 +68,7 @@ class LiveClockTest {
 
     @Test
     void aMachineConnectsInTheFleetsTime() {
-        String secret = json("{}")
+        String secret = json("{\"membersOnly\": false}")
                 .post(FLEET + "/onboarding-tokens")
                 .then()
                 .statusCode(201)

@@ -45,16 +45,21 @@ public interface LiveFeed {
     /// @param superseded by id, what the node is offered instead
     /// @param peersDown by id, a machine that the node needs in order to restart
     /// @param refused by id, why the engine refuses the restart
+    /// @param late those of them whose window is over
+    /// @param installed those whose update lacks only its restart
     record Halted(
             Set<Long> commands,
             Map<Long, List<String>> superseded,
             Map<Long, String> peersDown,
             Map<Long, String> refused,
-            Set<Long> withdrawn) {
-        public static final Halted NONE = new Halted(Set.of(), Map.of(), Map.of(), Map.of(), Set.of());
+            Set<Long> withdrawn,
+            Set<Long> late,
+            Set<Long> installed) {
+        public static final Halted NONE =
+                new Halted(Set.of(), Map.of(), Map.of(), Map.of(), Set.of(), Set.of(), Set.of());
 
         public Halted withRefused(Map<Long, String> others) {
-            return new Halted(commands, superseded, peersDown, others, withdrawn);
+            return new Halted(commands, superseded, peersDown, others, withdrawn, late, installed);
         }
     }
 

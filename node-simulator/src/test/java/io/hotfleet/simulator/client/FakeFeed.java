@@ -136,7 +136,14 @@ public class FakeFeed implements LiveFeed {
 
     @Override
     public synchronized Halted halted(FleetId fleet) {
-        return new Halted(Set.copyOf(halted), Map.copyOf(superseded), Map.copyOf(peersDown), Map.of(), Set.of());
+        return new Halted(
+                Set.copyOf(halted),
+                Map.copyOf(superseded),
+                Map.copyOf(peersDown),
+                Map.of(),
+                Set.of(),
+                Set.of(),
+                Set.of());
     }
 
     @Override

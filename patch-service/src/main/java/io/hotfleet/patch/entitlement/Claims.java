@@ -18,5 +18,11 @@ public record Claims(String iss, String fleet, Instant issuedAt, Instant validUn
     /// @param gates those that do not pass, in order
     /// @param unknown none of these gates fails: their facts are unknown
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Item(String machine, boolean hotpatch, List<Gate> gates, Instant from, boolean unknown) {}
+    public record Item(
+            String machine,
+            boolean hotpatch,
+            List<Gate> gates,
+            Instant from,
+            boolean unknown,
+            Boolean extendedSecurityUpdates) {}
 }

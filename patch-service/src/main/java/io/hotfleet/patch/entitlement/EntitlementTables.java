@@ -17,18 +17,20 @@ import java.util.stream.Collectors;
 /// Entitlements in the database: rows are added, and replaced only by one of the same machine and `from`.
 public final class EntitlementTables {
     private static final String SELECT =
-            "select machine, valid_from, valid_until, hotpatch, gates, unknown from entitlement where fleet = $1";
+            "select machine, valid_from, valid_until, hotpatch, gates, unknown, extended_updates from entitlement where fleet = $1";
     private static final String NEWER = SELECT + " and revision > $2";
     private static final String OF_MACHINES = SELECT + " and machine = any($2) order by machine, valid_from";
 
     private static final String ADD = """
-            insert into entitlement as e (fleet, machine, valid_from, valid_until, hotpatch, gates, unknown, revision)
-            select $1, n.*, $8 from unnest($2::int[], $3::int[], $4::int[], $5::bool[], $6::text[], $7::bool[]) n
+            insert into entitlement as e (
+              fleet, machine, valid_from, valid_until, hotpatch, gates, unknown, extended_updates, revision)
+            select $1, n.*, $9
+            from unnest($2::int[], $3::int[], $4::int[], $5::bool[], $6::text[], $7::bool[], $8::bool[]) n
             on conflict (fleet, machine, valid_from) do update
             set valid_until = excluded.valid_until, hotpatch = excluded.hotpatch, gates = excluded.gates,
-                unknown = excluded.unknown, revision = excluded.revision
-            where (e.valid_until, e.hotpatch, e.gates, e.unknown) is distinct from
-                  (excluded.valid_until, excluded.hotpatch, excluded.gates, excluded.unknown)
+                unknown = excluded.unknown, extended_updates = excluded.extended_updates, revision = excluded.revision
+            where (e.valid_until, e.hotpatch, e.gates, e.unknown, e.extended_updates) is distinct from
+                  (excluded.valid_until, excluded.hotpatch, excluded.gates, excluded.unknown, excluded.extended_updates)
             returning machine""";
 
     private EntitlementTables() {}
@@ -53,7 +55,13 @@ public final class EntitlementTables {
         List<Gate> stopping = gates.computeIfAbsent(row.getString(4), EntitlementTables::gates);
         return new Entry(
                 row.getInteger(0),
-                new Entitlement(row.getInteger(1), row.getInteger(2), row.getBoolean(3), stopping, row.getBoolean(5)));
+                new Entitlement(
+                        row.getInteger(1),
+                        row.getInteger(2),
+                        row.getBoolean(3),
+                        stopping,
+                        row.getBoolean(5),
+                        row.getBoolean(6)));
     }
 
     /// Adds entries in order of machine; returns the machines for which something is new.
@@ -68,6 +76,7 @@ public final class EntitlementTables {
                 entries.stream().map(e -> e.entitlement().hotpatch()).toArray(Boolean[]::new),
                 entries.stream().map(e -> gates(e.entitlement().gates())).toArray(String[]::new),
                 entries.stream().map(e -> e.entitlement().unknown()).toArray(Boolean[]::new),
+                entries.stream().map(e -> e.entitlement().extendedUpdates()).toArray(Boolean[]::new),
                 revision);
     }
 

@@ -17,9 +17,22 @@ public record PostgresLiveness(Transaction sql, LiveFleet fleet) implements Live
     private static final String NEVER_SEEN =
             "select machine from heartbeat where fleet = $1 and machine = any($2) and seen_ms = 0";
 
+    private static final String REGISTERED_AFTER =
+            "select machine from machine where fleet = $1 and machine = any($2) and registered > $3";
     private static final String LAST_SEEN = """
             select machine, seen_ms from heartbeat
             where fleet = $1 and machine = any($2) and seen_ms <> 0 and not (select simulated from live_fleet where fleet = $1)""";
+
+    @Override
+    public List<Integer> awaitingEntitlement(Collection<Integer> machines, long minute) {
+        return sql.ask(
+                        REGISTERED_AFTER,
+                        row -> row.getInteger(0),
+                        fleet.number(),
+                        machines.toArray(Integer[]::new),
+                        (int) minute)
+                .get();
+    }
 
     @Override
     public boolean hasReports() {

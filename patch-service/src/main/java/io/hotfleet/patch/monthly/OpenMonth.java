@@ -5,6 +5,7 @@ import io.hotfleet.assessment.monthly.PatchMonth;
 import io.hotfleet.domain.NaturalOrder;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.ServerStatus;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
@@ -111,7 +112,10 @@ record OpenMonth(
                 assessor.cves(),
                 new SavedRestarts(in.sql(), in.fleet())
                         .of(plan.catalogue(), period.month(), period.month())
-                        .size());
+                        .size(),
+                TableFindings.of(plan.definition().policy().tables()).leftOut().stream()
+                        .filter(name -> in.known().topology().find(name).isEmpty())
+                        .toList());
     }
 
     private static boolean isApprovalOrTicket(MonthlyRecord one) {

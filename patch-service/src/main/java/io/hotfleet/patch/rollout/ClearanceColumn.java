@@ -2,6 +2,7 @@ package io.hotfleet.patch.rollout;
 
 import io.hotfleet.patch.planner.store.MessageColumn;
 import io.hotfleet.planner.ring.Clearance;
+import io.hotfleet.planner.ring.HarmedMachine;
 import io.hotfleet.planner.ring.ShortSoak;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -41,6 +42,12 @@ final class ClearanceColumn {
         if (clearance.keepsOneRing()) {
             Collections.addAll(texts, "ONE_RING", "", "");
         }
+        clearance.harmed().forEach((machine, harmed) -> {
+            harmed.partners()
+                    .forEach(partner -> Collections.addAll(texts, "PARTNER", machine.toString(), partner.toString()));
+            Collections.addAll(texts, "HARMED_NAME", machine.toString(), harmed.name());
+            Collections.addAll(texts, "HARMED", machine.toString(), MessageColumn.write(harmed.what()));
+        });
         if (clearance.unproven()) {
             Collections.addAll(texts, "UNPROVEN", "", "");
         }
@@ -84,6 +91,9 @@ final class ClearanceColumn {
         ShortSoak shortSoak = null;
         Map<String, Clearance.HeldTrial> heldTrials = new HashMap<>();
         Map<String, Long> triedRoles = new HashMap<>();
+        Map<String, Set<Integer>> partners = new HashMap<>();
+        Map<String, String> names = new HashMap<>();
+        Map<Integer, HarmedMachine> harmed = new HashMap<>();
         for (int i = WIDTH; i < texts.length; i += WIDTH) {
             String subject = texts[i + 1];
             String value = texts[i + 2];
@@ -102,6 +112,16 @@ final class ClearanceColumn {
                     heldTrials.put(subject, new Clearance.HeldTrial(Integer.parseInt(parts[0]), parts[1]));
                 }
                 case "TRIED" -> triedRoles.put(subject, Long.valueOf(value));
+                case "PARTNER" ->
+                    partners.computeIfAbsent(subject, _ -> new HashSet<>()).add(Integer.valueOf(value));
+                case "HARMED_NAME" -> names.put(subject, value);
+                case "HARMED" ->
+                    harmed.put(
+                            Integer.valueOf(subject),
+                            new HarmedMachine(
+                                    Objects.requireNonNull(names.get(subject)),
+                                    Objects.requireNonNull(MessageColumn.read(value)),
+                                    partners.getOrDefault(subject, Set.of())));
                 case "CAUSE" -> causes.add(subject);
                 case "SUSPICION" ->
                     suspicion = new Clearance.Suspicion(
@@ -122,6 +142,7 @@ final class ClearanceColumn {
                 heldTrials,
                 triedRoles,
                 shortSoak,
-                keepsOneRing);
+                keepsOneRing,
+                harmed);
     }
 }

@@ -5,11 +5,14 @@ import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.planner.store.OpenCommands;
 import io.hotfleet.patch.rollout.PostgresLiveState;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.Mark;
+import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.simulation.Supersession;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.slot.StoppedWork;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.wait.WaitCode;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -43,14 +46,18 @@ class HaltedCommandResource {
     /// @param commands their ids
     /// @param superseded by id, what the update source of a simulated node offers in place of the command's update
     /// @param peersDown by id, another node of the cluster that is down, and keeps a simulated node from restarting
-    /// @param refused by id, why other machines cannot do without a simulated node now
+    /// @param refused by id, why a simulated node may not restart now
     /// @param withdrawn the ids of the commands that a simulated node returns if it is still draining
+    /// @param late the ids of those refused ones whose maintenance window is over
+    /// @param installed the ids of the commands whose update lacks only its restart
     public record HaltedCommands(
             List<Long> commands,
             Map<String, List<String>> superseded,
             Map<String, String> peersDown,
             Map<String, String> refused,
-            List<Long> withdrawn) {}
+            List<Long> withdrawn,
+            List<Long> late,
+            List<Long> installed) {}
 
     @GET
     @Operation(summary = "List the open commands that a block, hold or freeze stops before their next step")
@@ -63,6 +70,8 @@ class HaltedCommandResource {
                     new TreeMap<>(),
                     new TreeMap<>(),
                     new TreeMap<>(),
+                    new ArrayList<>(),
+                    new ArrayList<>(),
                     new ArrayList<>());
             if (LiveFleetTables.isSimulated(in.sql(), in.fleet())) {
                 addSimulated(context, commanded.get(), result);
@@ -85,6 +94,10 @@ class HaltedCommandResource {
             }
             if (command.restart()) {
                 restarts.add(command);
+                Marks marks = unit.node(command.machine()).marks();
+                if (marks.owesRestart() && marks.has(Mark.Kind.DEFERRED, command.kb())) {
+                    result.installed().add(command.id());
+                }
                 unit.nodes().stream()
                         .filter(peer -> peer.machine() != command.machine() && !peer.online())
                         .findFirst()
@@ -92,8 +105,12 @@ class HaltedCommandResource {
                                 .put(id, in.topology().machine(peer.machine()).name()));
             }
         }
-        SlotGrants.refusedRestarts(in, restarts, in.minute())
-                .forEach((id, reason) -> result.refused().put(id.toString(), reason.toString()));
+        SlotGrants.refusedRestarts(in, restarts, in.minute()).forEach((id, why) -> {
+            result.refused().put(id.toString(), why.reason());
+            if (why.code() == WaitCode.WINDOW_ENDED) {
+                result.late().add(id);
+            }
+        });
         List<Command> draining =
                 restarts.stream().filter(command -> command.drainRoles() > 0).toList();
         result.withdrawn().addAll(new StoppedWork(in).withdrawn(draining));

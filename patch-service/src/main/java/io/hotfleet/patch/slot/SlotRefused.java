@@ -20,7 +20,7 @@ public final class SlotRefused extends ProblemException {
 
     SlotRefused(String machine, Obstacle obstacle) {
         super(
-                ProblemType.SLOT_REFUSED,
+                obstacle.code() == WaitCode.WINDOW_ENDED ? ProblemType.WINDOW_ENDED : ProblemType.SLOT_REFUSED,
                 WaitText.MAY_NOT_RESTART.of(machine, obstacle.message()).toString(),
                 ASK_AGAIN);
     }

@@ -63,10 +63,11 @@ class PlainRestMonthTest extends LiveTest {
     void anUpdateThatCrashesServersStaysWithThePilots() {
         runThreeNights(server -> fleet.report(server, Map.of("outcome", "RESTARTED", "cause", "STOP_ERROR")));
 
-        List<String> pilots = fleet.machines()
+        List<String> pilots = Api.get(fleet.path("/rollouts/2025-01-windows-server-2025/units"))
+                .get("items")
                 .valueStream()
-                .filter(server -> server.path("ring").asText().equals("pilot"))
-                .map(server -> server.path("machine").asText())
+                .filter(unit -> unit.get("ring").asInt() == 0)
+                .map(unit -> unit.get("unit").asText())
                 .toList();
         assertThat(commanded).isNotEmpty().hasSizeLessThan(6).isSubsetOf(pilots);
         assertNoServiceStops(commanded);

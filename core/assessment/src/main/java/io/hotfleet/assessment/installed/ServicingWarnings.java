@@ -54,12 +54,15 @@ public final class ServicingWarnings {
     private static Optional<Diagnostic> ofServer(Facts facts, Instant at) {
         LocalDate today = LocalDate.ofInstant(at, ZoneOffset.UTC);
         return EndOfServicing.of(facts.shownProduct(), null, null)
+                .filter(end -> !facts.is(Fact.EXTENDED_SECURITY_UPDATES, "true"))
                 .filter(end -> today.isAfter(end.latest().minusMonths(NOTICE_MONTHS)))
-                .map(end -> Diagnostic.of(
-                        end.hasPassed(today)
-                                ? DiagnosticCode.SERVER_SERVICING_ENDED
-                                : DiagnosticCode.SERVER_SERVICING_ENDS,
-                        facts.product(),
-                        end.latest()));
+                .map(end -> Diagnostic.of(code(facts, end.hasPassed(today)), facts.product(), end.latest()));
+    }
+
+    private static DiagnosticCode code(Facts facts, boolean hasEnded) {
+        if (facts.is(Fact.EXTENDED_SECURITY_UPDATES, "false")) {
+            return DiagnosticCode.SERVER_OUT_OF_SUPPORT;
+        }
+        return hasEnded ? DiagnosticCode.SERVER_SERVICING_ENDED : DiagnosticCode.SERVER_SERVICING_ENDS;
     }
 }

@@ -3,8 +3,10 @@ package io.hotfleet.domain.catalog;
 import io.hotfleet.domain.Product;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,10 @@ public record EndOfServicing(LocalDate earliest, LocalDate latest) {
             new Row(Product.WINDOWS_11, 26_300, HOME_AND_PRO, LocalDate.of(2028, 10, 10)),
             new Row(Product.WINDOWS_11, 26_300, ENTERPRISE, LocalDate.of(2029, 10, 9)));
 
+    private static final Map<String, LocalDate> SERVER_ENDS = ROWS.stream()
+            .filter(row -> row.product() != Product.WINDOWS_11)
+            .collect(Collectors.toUnmodifiableMap(row -> row.product().id(), Row::end));
+
     private record Row(Product product, int build, Set<String> editions, LocalDate end) {}
 
     /// Empty if the product has no such build or edition.
@@ -51,6 +57,14 @@ public record EndOfServicing(LocalDate earliest, LocalDate latest) {
                 .sorted()
                 .toList();
         return ends.isEmpty() ? Optional.empty() : Optional.of(new EndOfServicing(ends.getFirst(), ends.getLast()));
+    }
+
+    /// Whether a release of a server appears after its end of servicing, and so needs Extended Security Updates.
+    public static boolean isExtended(Release release) {
+        LocalDate end = SERVER_ENDS.get(release.product());
+        return end != null
+                && release.releaseDate() != null
+                && release.releaseDate().isAfter(end);
     }
 
     /// Whether servicing is over, whatever the unknown build or edition is.

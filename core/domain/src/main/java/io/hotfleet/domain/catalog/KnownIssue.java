@@ -1,5 +1,6 @@
 package io.hotfleet.domain.catalog;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.TrackText;
@@ -12,8 +13,29 @@ import java.util.Set;
 /// @param roles of the machines that it concerns; empty for all of the product
 /// @param builds of Windows that it concerns, such as 26200; empty for all of the product
 /// @param fixedBy KBs that cure it, as does any later cumulative update; empty while there is no fix
+/// @param confirmed false if only users have reported it; true if it is omitted
 public record KnownIssue(
-        String product, String kb, String symptom, List<String> roles, List<Integer> builds, List<String> fixedBy) {
+        String product,
+        String kb,
+        String symptom,
+        List<String> roles,
+        List<Integer> builds,
+        List<String> fixedBy,
+        Boolean confirmed) {
+    public KnownIssue {
+        confirmed = !Boolean.FALSE.equals(confirmed);
+    }
+
+    public KnownIssue(
+            String product, String kb, String symptom, List<String> roles, List<Integer> builds, List<String> fixedBy) {
+        this(product, kb, symptom, roles, builds, fixedBy, true);
+    }
+
+    /// Whether the vendor has confirmed it for certain roles. Only then is waiting for its fix the smaller risk.
+    @JsonIgnore
+    public boolean isConfirmedForRoles() {
+        return confirmed && !roles.isEmpty();
+    }
     /// By roles alone: a machine's build is not told here.
     public boolean concerns(Set<String> machineRoles) {
         return roles.isEmpty()

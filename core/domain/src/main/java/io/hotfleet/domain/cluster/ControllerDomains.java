@@ -45,7 +45,12 @@ public final class ControllerDomains {
     ///
     /// @param service their name in reports and in `allowOutages`
     /// @param name null if it is unknown
-    public record Domain(String service, @Nullable String name, List<String> controllers) {}
+    public record Domain(String service, @Nullable String name, List<String> controllers) {
+        /// The name of those of them that are not read-only.
+        public String writableService() {
+            return GroupNames.of("writable", service);
+        }
+    }
 
     private ControllerDomains(Map<String, String> domains) {
         this.domains = domains;

@@ -3,7 +3,9 @@ package io.hotfleet.domain.cluster;
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.cluster.Placement.Kind;
 import io.hotfleet.windows.HostName;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -129,6 +131,37 @@ public final class PlacementLists {
         }
         return inCycle(places.getOrDefault(Kind.RUNS_ON, Map.of()))
                 .map("%s would run on itself, directly or through other hosts"::formatted);
+    }
+
+    /// Why one of some guests cannot run where it is placed: on a cluster that has it as a node, directly or through
+    /// other hosts.
+    ///
+    /// @param nodes by cluster
+    public static Optional<String> onOwnCluster(
+            List<Placement> placements, List<String> guests, Map<String, List<String>> nodes) {
+        Map<String, List<String>> below = new HashMap<>();
+        nodes.forEach((cluster, names) -> below.put(lower(cluster), names));
+        for (Placement placement : placements) {
+            if (placement.kind() == Kind.RUNS_ON) {
+                placement.machines().forEach(guest -> below.put(lower(guest), List.of(placement.name())));
+            }
+        }
+        return guests.stream()
+                .filter(guest -> restsOnItself(lower(guest), below))
+                .findFirst()
+                .map("%s would run on itself, through a cluster of which it is a node"::formatted);
+    }
+
+    private static boolean restsOnItself(String guest, Map<String, List<String>> below) {
+        Set<String> reached = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(below.getOrDefault(guest, List.of()));
+        while (!open.isEmpty()) {
+            String host = lower(open.remove());
+            if (reached.add(host)) {
+                open.addAll(below.getOrDefault(host, List.of()));
+            }
+        }
+        return reached.contains(guest);
     }
 
     private static boolean isWellFormed(@Nullable Placement placement) {

@@ -171,9 +171,10 @@ public enum DiagnosticCode {
                     + "rejected this combination in 2025-03 (HTTP 400), although an unconfirmed source from 2026-10 "
                     + "says that it is allowed"),
     EVENT_MACHINE_LEFT_OUT(WARNING, "The event is ignored, because its machine is not part of the result: {machines}"),
+    /// Only stored reports have it.
     STORAGE_RESYNC_NOT_ASSUMED(
             WARNING,
-            "{cluster}: a node counts for the storage pool as soon as it is back, so outages of the pool may be missed; set assumptions.storageResync"),
+            "{cluster}: when this report was made, a node counted for the storage pool as soon as it was back, so outages of the pool may be missing"),
     SCENARIO_IGNORED(
             WARNING,
             "The `scenario` section is ignored, with its months, seed, faulty updates and expectations. `hotfleet simulate` runs it."),
@@ -352,10 +353,13 @@ public enum DiagnosticCode {
                     + "{machines}"),
     SERVER_SERVICING_ENDED(
             WARNING,
-            "Servicing of {product} ended on {day}; later updates require Extended Security Updates: {machines}"),
+            "Servicing of {product} ended on {day}; later updates require Extended Security Updates. State extendedSecurityUpdates as true or false for: {machines}"),
+    SERVER_OUT_OF_SUPPORT(
+            WARNING,
+            "Without Extended Security Updates, {product} is out of support after {day}, and gets no later update: {machines}"),
     SERVER_SERVICING_ENDS(
             WARNING,
-            "Servicing of {product} ends on {day}; later updates require Extended Security Updates: {machines}"),
+            "Servicing of {product} ends on {day}; later updates require Extended Security Updates. State extendedSecurityUpdates as true or false for: {machines}"),
     RELEASE_UNCERTAIN(
             WARNING,
             "The result rests on {kb}, which the catalogue marks as uncertain; compare it with Microsoft's release "

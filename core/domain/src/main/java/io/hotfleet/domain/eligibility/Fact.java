@@ -63,6 +63,8 @@ public enum Fact {
     PRODUCT_GUESSED("productGuessed", Kind.FLAG, null, List.of("true", "false")),
     /// The Active Directory domain, which matters only for a controller. No gate reads it.
     DOMAIN("domain", Kind.NAME, null, List.of()),
+    /// Whether a server is licensed for the updates after its end of servicing. No gate reads it.
+    EXTENDED_SECURITY_UPDATES("extendedSecurityUpdates", Kind.FLAG, null, List.of("true", "false")),
     /// The installed updates. They are only measured: no fleet file or request body has this key.
     UPDATES("updates", Kind.WORDS, null, List.of());
 

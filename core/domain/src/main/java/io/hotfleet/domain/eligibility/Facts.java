@@ -107,6 +107,11 @@ public final class Facts {
         return Objects.requireNonNullElse(byOrdinal[fact.ordinal()], UNKNOWN);
     }
 
+    /// Null if it is unknown.
+    public Boolean extendedSecurityUpdates() {
+        return is(Fact.EXTENDED_SECURITY_UPDATES, UNKNOWN) ? null : is(Fact.EXTENDED_SECURITY_UPDATES, "true");
+    }
+
     public boolean is(Fact fact, String value) {
         return value(fact).equals(value);
     }

@@ -157,6 +157,19 @@ public enum ActionKind {
             "machine restart {fleet} {machines}",
             "PUT requests/{request}",
             "requests?action=RESTART&targets={machines}"),
+    /// A request for an update that lacks only its restart.
+    FINISH_RESTART(
+            ActionText.LABEL_RESTART_MACHINES,
+            ActionText.WHEN_FINISH_RESTART,
+            "machine update {fleet} {machines}",
+            "PUT requests/{request}",
+            "requests?action=UPDATE&targets={machines}"),
+    ACCEPT_KNOWN_ISSUE(
+            ActionText.LABEL_ACCEPT_KNOWN_ISSUE,
+            ActionText.WHEN_ACCEPT_KNOWN_ISSUE,
+            "apply FILES --fleet {fleet} --dry-run",
+            "PUT policy",
+            "policy"),
     ACKNOWLEDGE(
             EmergencyText.LABEL_ACKNOWLEDGE,
             EmergencyText.WHEN_ACKNOWLEDGE,

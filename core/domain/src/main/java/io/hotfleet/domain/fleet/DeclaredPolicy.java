@@ -69,7 +69,8 @@ public record DeclaredPolicy(
         @Schema(maxItems = Policy.ALLOWED_OUTAGES_MAX) @Nullable
         List<String> allowOutages,
 
-        Policy.@Nullable WhenLate whenLate) {
+        Policy.@Nullable WhenLate whenLate,
+        @Schema(maxItems = Policy.EXCLUDED_MAX) @Nullable List<String> acceptKnownIssues) {
 
     public static final DeclaredPolicy NONE = of(setting -> null);
 
@@ -112,7 +113,8 @@ public record DeclaredPolicy(
                 PolicySetting.EXTRA_WINDOWS.from(values),
                 PolicySetting.PLACEMENTS.from(values),
                 PolicySetting.ALLOW_OUTAGES.from(values),
-                PolicySetting.WHEN_LATE.from(values));
+                PolicySetting.WHEN_LATE.from(values),
+                PolicySetting.ACCEPT_KNOWN_ISSUES.from(values));
     }
 
     public boolean states(PolicySetting<?> setting) {

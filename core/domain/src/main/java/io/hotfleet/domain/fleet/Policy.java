@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.Product;
+import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.Placement;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.NullUnmarked;
 /// @param coordination null for CLUSTER
 /// @param failureGate a limit beside the automatic rules; null for none
 /// @param missedBaseline of all products; null for each product's own
-/// @param knownIssues null for WARN
+/// @param knownIssues null for BY_ROLE
 /// @param installer of live fleets; null for HOTFLEET
 /// @param approvalRequired whether a live fleet's month waits for its approval; null for no
 /// @param slotsMax how many machines of a live fleet may hold a slot at once; null for [#SLOTS_MAX]
@@ -59,6 +60,7 @@ import org.jspecify.annotations.NullUnmarked;
 /// @param placements the declared hosts, racks and sites; null for none
 /// @param allowOutages the services that may stop for a host's restart that cannot avoid it; null for none
 /// @param whenLate null for CONTINUE
+/// @param acceptKnownIssues the KBs that are installed despite their known issues; null for none
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @NullUnmarked
 public record Policy(
@@ -93,7 +95,8 @@ public record Policy(
         Map<String, String> extraWindows,
         @Schema(maxItems = PlacementLists.ENTRIES_MAX) List<Placement> placements,
         @Schema(maxItems = ALLOWED_OUTAGES_MAX) List<String> allowOutages,
-        WhenLate whenLate) {
+        WhenLate whenLate,
+        @Schema(maxItems = EXCLUDED_MAX) List<String> acceptKnownIssues) {
 
     public static final int SLOTS_MAX = 10_000;
     public static final int RINGS_MAX = 100;
@@ -155,6 +158,8 @@ public record Policy(
     /// Its schema has the name under which it was released, which would otherwise depend on the order of scanning.
     @Schema(name = "KnownIssues1")
     public enum KnownIssues {
+        @JsonProperty("by-role")
+        BY_ROLE,
         @JsonProperty("warn")
         WARN,
         @JsonProperty("hold")
@@ -417,6 +422,7 @@ public record Policy(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -464,7 +470,8 @@ public record Policy(
                 PolicySetting.EXTRA_WINDOWS.from(values),
                 PolicySetting.PLACEMENTS.from(values),
                 PolicySetting.ALLOW_OUTAGES.from(values),
-                PolicySetting.WHEN_LATE.from(values));
+                PolicySetting.WHEN_LATE.from(values),
+                PolicySetting.ACCEPT_KNOWN_ISSUES.from(values));
     }
 
     /// @param value null for the default
@@ -580,6 +587,21 @@ public record Policy(
     }
 
     /// Whether machines that a known issue of a release concerns do without it.
+    public int slotLimit() {
+        return PolicySetting.SLOTS_MAX.inEffect(this);
+    }
+
+    /// Whether a machine waits for the fix of a confirmed issue that names its role.
+    public boolean avoidsKnownIssues() {
+        return PolicySetting.KNOWN_ISSUES.inEffect(this) == KnownIssues.BY_ROLE;
+    }
+
+    /// Whether the machines that the issue concerns skip its release.
+    public boolean withholds(KnownIssue issue) {
+        boolean isAccepted = acceptKnownIssues != null && acceptKnownIssues.contains(issue.kb());
+        return !isAccepted && (holdsKnownIssues() || (avoidsKnownIssues() && issue.isConfirmedForRoles()));
+    }
+
     public boolean holdsKnownIssues() {
         return knownIssues == KnownIssues.HOLD;
     }

@@ -111,10 +111,21 @@ public final class PolicySetting<T> {
                     Policy::knownIssues,
                     DeclaredPolicy::knownIssues)
             .labelled("Known issues", "Bekannte Probleme")
-            .described("Whether machines that a known issue affects install the release with a warning, or skip it.")
-            .byDefault(Policy.KnownIssues.WARN)
+            .described(
+                    "Whether a machine waits for the fix of a confirmed issue that names its role, installs the release with a warning, or skips every release with an issue that may affect it.")
+            .byDefault(Policy.KnownIssues.BY_ROLE)
             .shownIn(FormPart.SPECIAL_CASES)
-            .weakenedBy(Weakening.leaving(Policy.KnownIssues.HOLD));
+            .weakenedBy(edit -> (edit.before().holdsKnownIssues()
+                            && !edit.after().holdsKnownIssues())
+                    || (edit.before().avoidsKnownIssues() && edit.after().knownIssues() == Policy.KnownIssues.WARN));
+
+    public static final PolicySetting<List<String>> ACCEPT_KNOWN_ISSUES = new PolicySetting<>(
+                    "acceptKnownIssues", Texts.KBS, Policy::acceptKnownIssues, DeclaredPolicy::acceptKnownIssues)
+            .labelled("Updates whose known issues are accepted", "Updates, deren bekannte Probleme akzeptiert sind")
+            .described("The KBs that every machine installs despite their known issues.")
+            .byDefault(List.of())
+            .shownIn(FormPart.SPECIAL_CASES)
+            .weakenedBy(Weakening.addingEntries());
 
     public static final PolicySetting<Policy.OtherUpdates> OTHER_UPDATES = new PolicySetting<>(
                     "otherUpdates",
@@ -285,7 +296,7 @@ public final class PolicySetting<T> {
     public static final PolicySetting<Integer> SLOTS_MAX = new PolicySetting<>(
                     "slotsMax", new Count(Policy.SLOTS_MAX), Policy::slotsMax, DeclaredPolicy::slotsMax)
             .labelled("Simultaneous slots", "Gleichzeitige Slots")
-            .described("How many machines of the live fleet may hold a slot at the same time.")
+            .described("How many machines may be updated, or hold a slot, at the same time.")
             .byDefault(Policy.SLOTS_MAX)
             .limitedTo(Scope.LIVE_ONLY)
             .weakenedBy(Weakening.raising());
@@ -337,8 +348,8 @@ public final class PolicySetting<T> {
 
     public enum Scope {
         GENERAL,
-        /// Rehearsals ignore it, and `apply` changes it only when it is stated: a deleted line must not end approvals
-        /// or hand the installation back to Hotfleet.
+        /// Rehearsals ignore it unless it is `slotsMax`, and `apply` changes it only when it is stated: a deleted
+        /// line must not end approvals or hand the installation back to Hotfleet.
         LIVE_ONLY,
         /// Of all fleet files, only a scenario's may state it.
         REST_ONLY

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param questions those that are not answered yet
 /// @param held by machine in lower case, the [ColumnQuestion#key] of the question for which it gets no update. Only
 ///     a question that a later table has raised holds machines
-
+/// @param leftOut the Windows machines that the tables list, and that are not in the fleet
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TableFindings(
@@ -31,7 +31,8 @@ public record TableFindings(
         List<Turn> turns,
         List<Wait> waits,
         List<ColumnQuestion> questions,
-        Map<String, String> held) {
+        Map<String, String> held,
+        List<String> leftOut) {
     public static final TableFindings NONE = new TableFindings(Map.of(), List.of(), List.of(), List.of());
 
     /// The machines of one ring and window that have the same position in a column of restart orders.
@@ -69,11 +70,12 @@ public record TableFindings(
         turns = Objects.requireNonNullElse(turns, List.of());
         questions = Objects.requireNonNullElse(questions, List.of());
         held = Objects.requireNonNullElse(held, Map.of());
+        leftOut = Objects.requireNonNullElse(leftOut, List.of());
     }
 
     public TableFindings(
             Map<String, List<String>> groups, List<Turn> turns, List<Wait> waits, List<ColumnQuestion> questions) {
-        this(groups, turns, waits, questions, Map.of());
+        this(groups, turns, waits, questions, Map.of(), List.of());
     }
 
     public Optional<ColumnQuestion> questionHolding(String machine) {
@@ -100,7 +102,8 @@ public record TableFindings(
                 turns,
                 waits,
                 questions.stream().map(ColumnQuestion::forLiveFleet).toList(),
-                held);
+                held,
+                leftOut);
     }
 
     public Map<String, String> groupByMachine() {

@@ -67,6 +67,13 @@ public enum ActionText implements MessageCode {
             "Sobald die Computer repariert sind, bieten Sie das Update erneut an"),
     LABEL_RESTART_MACHINES("Restart now", "Jetzt neu starten"),
     WHEN_RESTART_MACHINES("Request that restart", "Fordern Sie diesen Neustart an"),
+    WHEN_FINISH_RESTART(
+            "If it cannot wait for that window, finish the update now",
+            "Wenn es nicht bis zu diesem Fenster warten kann, schließen Sie das Update jetzt ab"),
+    LABEL_ACCEPT_KNOWN_ISSUE("Install {0} anyway", "{0} trotzdem installieren"),
+    WHEN_ACCEPT_KNOWN_ISSUE(
+            "If the issue does not matter to you, add {0} to the policy’s acceptKnownIssues",
+            "Wenn das Problem für Sie keine Rolle spielt, tragen Sie {0} in der Richtlinie unter acceptKnownIssues ein"),
     LABEL_RESUME_FLEET("Resume fleet", "Flotte fortsetzen"),
     WHEN_RESUME_FLEET(
             "When machines may be updated again, resume the fleet",

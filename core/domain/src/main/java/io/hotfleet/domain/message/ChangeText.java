@@ -13,6 +13,7 @@ public enum ChangeText implements MessageCode {
     VALUE_ALL("all", "alle"),
     VALUE_HOTPATCH_ONLY("hotpatches only", "nur Hotpatches"),
     VALUE_FALL_BACK("install the cumulative update", "kumulatives Update installieren"),
+    VALUE_BY_ROLE("by role", "nach Rolle"),
     VALUE_HOLD("hold", "zurückhalten"),
     VALUE_WARN("warn", "warnen"),
     VALUE_REPORT("only list them", "nur auflisten"),
@@ -154,6 +155,9 @@ public enum ChangeText implements MessageCode {
             "Der Zeuge dieser Cluster liegt auf einem Server, der die Flotte verlässt; seine Neustarts werden nicht mehr von ihren getrennt: {0}"),
     EFFECT_NOTHING_DUE("No update is due", "Kein Update steht an"),
     EFFECT_SAME_SETTINGS("The fleet already has these settings", "Die Flotte hat diese Einstellungen bereits"),
+    EFFECT_HARM_STAYS(
+            "{0} {1}. Its former partners get no update of {2} until you accept that harm or undo the update: {3}",
+            "{0} {1}. Seine früheren Partner erhalten kein Update von {2}, bis Sie diesen Schaden akzeptieren oder das Update zurücknehmen: {3}"),
     EFFECT_HELD_UNTIL("On hold until {0}: {1}.", "Gesperrt bis {0}: {1}."),
     EFFECT_NOT_PAUSED("The fleet is not paused", "Die Flotte ist nicht angehalten"),
     EFFECT_OWN_WINDOW(

@@ -61,6 +61,15 @@ public enum PageText implements MessageCode {
     PAGE_DO_ALLOW_RESTARTS(
             "It is expedited already. Machines that need a restart wait for their window, and for the end of any freeze. To restart them sooner, expedite it again, and allow restarts outside windows and during a freeze. Whatever you do not select again is revoked.",
             "Die Beschleunigung gilt bereits. Server, die einen Neustart brauchen, warten auf ihr Wartungsfenster und auf das Ende jeder Sperrzeit. Sollen sie früher neu starten, beschleunigen Sie erneut, und erlauben Sie Neustarts außerhalb der Wartungsfenster und in Sperrzeiten. Was Sie nicht erneut auswählen, wird widerrufen."),
+    PAGE_WHEN_ACCEPT_KNOWN_ISSUE(
+            "If the issue does not matter to you, accept {0} under Settings › Policy",
+            "Wenn das Problem für Sie keine Rolle spielt, akzeptieren Sie {0} unter Einstellungen › Richtlinie"),
+    PAGE_DO_STATE_EXTENDED_UPDATES(
+            "Upload your table with a column “Extended Security Updates” that says yes or no, or state it in the fleet file.",
+            "Laden Sie Ihre Tabelle mit einer Spalte „Extended Security Updates“ hoch, die ja oder nein enthält, oder geben Sie es in der Flottendatei an."),
+    PAGE_DO_BUY_EXTENDED_UPDATES(
+            "Upgrade Windows, or license the server and say so in the column “Extended Security Updates” of your table. If it says so already, repair the licence and offer the update again.",
+            "Aktualisieren Sie Windows, oder lizenzieren Sie den Server und geben Sie das in der Spalte „Extended Security Updates“ Ihrer Tabelle an. Steht es dort schon, reparieren Sie die Lizenz und bieten Sie das Update erneut an."),
     PAGE_DO_MOVE_GUEST(
             "Move a member to another host, or give a cluster of two nodes a witness. If the service may stop for the restart, allow that under Settings › Policy.",
             "Verschieben Sie ein Mitglied auf einen anderen Host, oder geben Sie einem Cluster mit zwei Knoten einen Zeugen. Wenn der Dienst für den Neustart ausfallen darf, erlauben Sie das unter Einstellungen › Richtlinie."),
@@ -107,8 +116,8 @@ public enum PageText implements MessageCode {
             "Uninstall the agent from the copy. If it replaces the original, reset the machine on its page, and install the agent from a new package.",
             "Deinstallieren Sie den Agent auf der Kopie. Ersetzt sie das Original, setzen Sie den Computer auf seiner Seite zurück, und installieren Sie den Agent aus einem neuen Paket."),
     PAGE_DO_INSTALL_OTHERWISE(
-            "The machine’s page shows the update and the reason. Change the policy, or install it with another tool.",
-            "Die Seite des Computers nennt das Update und den Grund. Ändern Sie die Richtlinie, oder installieren Sie es mit einem anderen Tool."),
+            "The machine’s page shows the update and the reason. Install it with another tool. A policy can add only the updates of .NET, and none of SQL Server or Exchange.",
+            "Die Seite des Computers nennt das Update und den Grund. Installieren Sie es mit einem anderen Tool. Eine Richtlinie kann nur die Updates von .NET hinzunehmen, nicht die von SQL Server oder Exchange."),
     PAGE_DO_TEST_TARGET(
             "Correct the target under Settings › Messages, and send it a test.",
             "Korrigieren Sie das Ziel unter Einstellungen › Nachrichten, und senden Sie einen Test."),

@@ -48,6 +48,14 @@ public enum ProblemText implements MessageCode {
     TITLE_PAUSED("Rollout paused", "Rollout angehalten"),
     TITLE_APPROVAL("Approval needed", "Genehmigung erforderlich"),
     TITLE_QUESTION("A question about a table is open", "Eine Frage zu einer Tabelle ist offen"),
+    TITLE_KNOWN_ISSUE(
+            "{0} {0|machine waits|machines wait} for the fix of a known issue",
+            "{0} {0|Computer wartet|Computer warten} auf die Korrektur eines bekannten Problems"),
+    TITLE_OUT_OF_SUPPORT(
+            "{0} {0|server is|servers are} out of support", "{0} Server {0|wird|werden} nicht mehr unterstützt"),
+    TITLE_SUPPORT_UNKNOWN(
+            "{0|Does|Do} {0} {0|server|servers} have Extended Security Updates?",
+            "{0|Hat|Haben} {0} Server erweiterte Sicherheitsupdates (ESU)?"),
     TITLE_UPGRADED(
             "The upgrade has changed the fleet’s defaults", "Das Upgrade hat die Standardwerte der Flotte geändert"),
     TITLE_POLICY(
@@ -287,6 +295,24 @@ public enum ProblemText implements MessageCode {
             "If the members of {0} do not back each other up, decline the group: Hotfleet only proposed it.",
             "Wenn die Mitglieder von {0} einander nicht vertreten, lehnen Sie die Gruppe ab: Hotfleet hat sie nur vorgeschlagen."),
     DO_RESTART("The machine needs a restart.", "Der Computer braucht einen Neustart."),
+    DO_FINISH_RESTART(
+            "The update is installed, and the next window begins with its restart. If this recurs, lengthen the window.",
+            "Das Update ist installiert, und das nächste Wartungsfenster beginnt mit seinem Neustart. Verlängern Sie das Fenster, falls sich das wiederholt."),
+    DO_AWAIT_FIX(
+            "These machines skip {0} and stay unprotected until the fix or the next month’s update is released.",
+            "Diese Computer überspringen {0} und bleiben ungeschützt, bis die Korrektur oder das Update des nächsten Monats erscheint."),
+    CAUSE_OUT_OF_SUPPORT(
+            "Servicing has ended, and without Extended Security Updates there are no further updates.",
+            "Die Wartung ist beendet, und ohne erweiterte Sicherheitsupdates (ESU) gibt es keine weiteren Updates."),
+    CAUSE_SUPPORT_UNKNOWN(
+            "Servicing has ended. Until this is answered, each server gets what its update source offers.",
+            "Die Wartung ist beendet. Bis zur Antwort erhält jeder Server, was seine Updatequelle anbietet."),
+    DO_BUY_EXTENDED_UPDATES(
+            "Upgrade Windows, or license the server and state extendedSecurityUpdates: true. If that is stated already, repair the licence and offer the update again.",
+            "Aktualisieren Sie Windows, oder lizenzieren Sie den Server und geben Sie extendedSecurityUpdates: true an. Ist das schon angegeben, reparieren Sie die Lizenz und bieten Sie das Update erneut an."),
+    DO_STATE_EXTENDED_UPDATES(
+            "State extendedSecurityUpdates as true or false, in the fleet file or as a column of your table.",
+            "Geben Sie extendedSecurityUpdates mit true oder false an, in der Flottendatei oder als Spalte Ihrer Tabelle."),
     DO_APPROVE_AT_SOURCE(
             "Make the update source offer the update, for example by approving it in WSUS.",
             "Sorgen Sie dafür, dass die Updatequelle das Update anbietet, etwa durch eine Genehmigung in WSUS."),
@@ -447,8 +473,8 @@ public enum ProblemText implements MessageCode {
             "Install a corrected script with -PostScript. Or remove the cause, and run 'Invoke-HotfleetAgent.ps1 -IgnoreFailedCheck' on the machine.",
             "Installieren Sie mit -PostScript ein korrigiertes Skript. Oder beheben Sie die Ursache, und führen Sie auf dem Computer „Invoke-HotfleetAgent.ps1 -IgnoreFailedCheck“ aus."),
     DO_INSTALL_OTHERWISE(
-            "See the update and the reason with 'hotfleet machine show'. Change the policy, or install it with another tool.",
-            "„hotfleet machine show“ nennt das Update und den Grund. Ändern Sie die Richtlinie, oder installieren Sie es mit einem anderen Tool."),
+            "See the update and the reason with 'hotfleet machine show', and install it with another tool. A policy can add only the updates of .NET, and none of SQL Server or Exchange.",
+            "„hotfleet machine show“ nennt das Update und den Grund. Installieren Sie es mit einem anderen Tool. Eine Richtlinie kann nur die Updates von .NET hinzunehmen, nicht die von SQL Server oder Exchange."),
     DO_TEST_TARGET(
             "Correct the target, and check it with 'hotfleet notify test'.",
             "Korrigieren Sie das Ziel, und prüfen Sie es mit „hotfleet notify test“.");

@@ -88,6 +88,9 @@ public enum RolloutReason implements MessageCode {
     PEER_UNHEALTHY(
             "{0} does not get {1}, because {2} {3}; accept that machine in {4} to continue",
             "{0} erhält {1} nicht, denn {2} {3}; akzeptieren Sie diesen Computer in {4}, um fortzufahren"),
+    FORMER_PEER_UNHEALTHY(
+            "{0} does not get {1}, because its former partner {2} {3}; accept that harm in {4}, or undo the update, to continue",
+            "{0} erhält {1} nicht, denn sein früherer Partner {2} {3}; akzeptieren Sie diesen Schaden in {4} oder machen Sie das Update rückgängig, um fortzufahren"),
     ROLLED_BACK("rolled the update back", "hat das Update wieder entfernt"),
     NOT_BACK("is down and has not come back from installing {0}", "ist seit der Installation von {0} offline"),
     NOT_BACK_FROM_UPDATES(
@@ -96,6 +99,9 @@ public enum RolloutReason implements MessageCode {
     HAD_STOP_ERROR("had a stop error with {0}", "hatte mit {0} einen Abbruchfehler"),
     LOST_POWER("lost power", "hatte einen Stromausfall"),
     RESTARTED_UNASKED("restarted without a command", "wurde ohne Befehl neu gestartet"),
+    IS_OUT_OF_SUPPORT(
+            "is out of support, and has no Extended Security Updates",
+            "wird nicht mehr unterstützt und hat keine erweiterten Sicherheitsupdates (ESU)"),
     WAS_SKIPPED("was skipped", "wurde übersprungen"),
     IS_SUPERSEDED("is offered only a later release", "erhält nur ein neueres Release"),
     VERDICT_AWAITED(

@@ -111,6 +111,12 @@ public enum SetupText implements MessageCode {
     LONGER_WINDOW_HELPS(
             "To make room for its late servers, let the window {0} end {1} later.",
             "Um Platz für seine verspäteten Server zu schaffen, lassen Sie das Wartungsfenster {0} {1} später enden."),
+    LONGER_WINDOW_CLOSES_GAP(
+            "The window {0} has a gap, which stays free. Let its last part end later, or give its late servers a window on a following day.",
+            "Das Wartungsfenster {0} hat eine Lücke, die frei bleibt. Lassen Sie seinen letzten Teil später enden, oder geben Sie seinen verspäteten Servern ein Wartungsfenster an einem der folgenden Tage."),
+    ORDER_COSTS_WINDOW(
+            "The order is the cause: if they did not wait for other servers, these would keep their window: {0}. Remove a wait that is not needed, such as one for a cluster, which keeps serving.",
+            "Die Reihenfolge ist die Ursache: Wenn sie nicht auf andere Server warten würden, behielten diese ihr Wartungsfenster: {0}. Entfernen Sie eine unnötige Abhängigkeit, etwa die von einem Cluster, der weiterarbeitet."),
     LONGER_WINDOW_FAILS(
             "The window {0} would be too short even with {1} more. Give its late servers a window on a following day.",
             "Das Wartungsfenster {0} wäre selbst dann zu kurz, wenn es {1} länger wäre. Geben Sie seinen verspäteten Servern ein Wartungsfenster an einem der folgenden Tage."),

@@ -232,9 +232,17 @@ public enum WaitText implements MessageCode {
             "die Updatequelle von {0} hat {1} durch {2} ersetzt, das der Computer jetzt nicht installieren darf"),
     ONLY_LATER_OFFERED(
             "the update source offers only a later release", "die Updatequelle bietet nur ein neueres Release an"),
+    RESTART_AFTER_WINDOW(
+            "its maintenance window has ended, so the restart waits for the next one",
+            "sein Wartungsfenster ist zu Ende, daher wartet der Neustart auf das nächste"),
+    SLOTS_IN_USE(
+            "the policy allows {0} machines at a time, and that many are being updated",
+            "die Richtlinie erlaubt {0} Computer gleichzeitig, und so viele werden gerade aktualisiert"),
+    OUT_OF_SUPPORT(
+            "it is out of support: its servicing has ended, and it has no Extended Security Updates",
+            "er wird nicht mehr unterstützt: Seine Wartung ist beendet, und er hat keine erweiterten Sicherheitsupdates (ESU)"),
     KNOWN_ISSUE_HELD(
-            "the policy holds known issues: {0}: {1}",
-            "die Richtlinie hält Updates mit bekannten Problemen zurück: {0}: {1}"),
+            "it skips {0}, because of a known issue: {1}", "er überspringt {0} wegen eines bekannten Problems: {1}"),
     RESTART_FORBIDDEN(
             "it cannot install the hotpatch of {0}, and the policy (ifRestartNeeded: hold) forbids a restart instead",
             "der Computer kann den Hotpatch für {0} nicht installieren, und die Richtlinie (ifRestartNeeded: hold) verbietet einen Neustart an seiner Stelle"),

@@ -23,6 +23,11 @@ public enum WindowsError implements MessageCode {
             "0x80070070 0x80070027",
             "A disk is full. Free space on the system drive, and check the system partition.",
             "Ein Datenträger ist voll. Geben Sie Platz auf dem Systemlaufwerk frei, und prüfen Sie die Systempartition."),
+    WINDOWS_NO_EXTENDED_UPDATES(
+            Outcome.FAILED,
+            WindowsError.NO_EXTENDED_UPDATES,
+            "Windows does not support this update. After the end of servicing, that means that the server lacks a licence for Extended Security Updates.",
+            "Windows unterstützt dieses Update nicht. Nach dem Ende der Wartung bedeutet das, dass dem Server eine Lizenz für erweiterte Sicherheitsupdates (ESU) fehlt."),
     WINDOWS_NO_MEMORY(
             Outcome.FAILED,
             "0x8007000E 0x80070008",
@@ -184,6 +189,9 @@ public enum WindowsError implements MessageCode {
     /// Any other code that starts like one of these is `SOURCE_UNREACHABLE`: the errors of Windows Update's
     /// protocol, of WinHTTP, and of HTTP in BITS. All remaining codes are `FAILED`.
     public static final List<String> SOURCE_PREFIXES = List.of("0x80244", "0x80072E", "0x80072F", "0x8019");
+
+    /// Error 1633, with which a server refuses an update that needs Extended Security Updates.
+    public static final String NO_EXTENDED_UPDATES = "0x80070661";
 
     public static final String SYNTAX = "0x[0-9A-Fa-f]{8}";
 

@@ -24,6 +24,10 @@ public record UpdateCycle(int drainSeconds, int installSeconds, int downSeconds)
                 (downSeconds * factor / USUAL_PERCENT));
     }
 
+    public UpdateCycle withoutInstallation() {
+        return new UpdateCycle(drainSeconds, 0, downSeconds);
+    }
+
     /// The second in which the drain ends and the installation begins.
     public long drainedSeconds(long atMinute) {
         return Math.min(atMinute * SECONDS_A_MINUTE + drainSeconds, restartMinute(atMinute) * SECONDS_A_MINUTE);

@@ -16,7 +16,7 @@ class ClearanceTest {
     void aChangeThatAffectsNoGateKeepsTheStart() {
         Clearance clearance = Clearance.of(PASSING.with(LATER, Map.of(Fact.CORES, "64")), LATER);
 
-        assertThat(clearance).isEqualTo(new Clearance(List.of(), false, START));
+        assertThat(clearance).isEqualTo(new Clearance(List.of(), false, START, null));
         assertThat(clearance.hotpatch()).isTrue();
     }
 
@@ -25,7 +25,8 @@ class ClearanceTest {
         Timeline timeline = PASSING.with(LATER, Map.of(Fact.VBS, "off"));
 
         assertThat(Clearance.of(timeline, START).hotpatch()).isTrue();
-        assertThat(Clearance.of(timeline, LATER)).isEqualTo(new Clearance(List.of(Gate.VBS_NOT_RUNNING), false, LATER));
+        assertThat(Clearance.of(timeline, LATER))
+                .isEqualTo(new Clearance(List.of(Gate.VBS_NOT_RUNNING), false, LATER, null));
     }
 
     @Test
@@ -45,6 +46,6 @@ class ClearanceTest {
                 .with(LATER, fixes.atRestart().values());
 
         assertThat(Clearance.of(timeline, START).gates()).containsExactly(Gate.VBS_NOT_RUNNING);
-        assertThat(Clearance.of(timeline, LATER)).isEqualTo(new Clearance(List.of(), false, LATER));
+        assertThat(Clearance.of(timeline, LATER)).isEqualTo(new Clearance(List.of(), false, LATER, null));
     }
 }

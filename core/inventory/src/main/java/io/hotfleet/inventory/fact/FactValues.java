@@ -129,7 +129,8 @@ public final class FactValues {
         Value list = text.isEmpty() ? value : new Value.Sequence(value.place(), rolesOfText(value, text));
         TreeSet<String> roles = new TreeSet<>();
         for (Value role : list.list(Fact.ROLES_MAX, "a list of roles such as [wsus, domain-controller]")) {
-            roles.add(MachineRole.named(role.text(MachineRole.SPELLING, MachineRole.ACCEPTED)));
+            MachineRole.withImplied(role.text(MachineRole.SPELLING, MachineRole.ACCEPTED))
+                    .forEach(roles::add);
         }
         return List.copyOf(roles);
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,17 +24,28 @@ import org.jspecify.annotations.NullMarked;
 /// Adds the [TableFindings] of a reading to the policy, with the order that follows from them. As with facts, a
 /// live fleet keeps what the tables do not mention. Entries of the order that no table has made stay as they are.
 ///
+/// @param skipped the names of the machines that the files leave out
 /// @param prunes whether the machines that the files omit leave the live fleet
 
 @NullMarked
 record FindingsMerge(
         List<InventoryFile> files,
         List<Machine> machines,
+        List<String> skipped,
         MachineLookup lookup,
         TableChoices tables,
         Policy live,
         boolean prunes,
         Consumer<Diagnostic> warnings) {
+
+    /// An earlier table's stay until a reading has them in the fleet, or prunes.
+    private List<String> leftOut(TableFindings before) {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        names.addAll(prunes ? List.of() : before.leftOut());
+        names.addAll(skipped);
+        machines.forEach(machine -> names.remove(machine.name()));
+        return names.stream().limit(TableChoices.ENTRIES_MAX).toList();
+    }
 
     /// @param patchGroups by machine; empty if its ring has the group's name
     DeclaredPolicy added(DeclaredPolicy stated, Map<String, String> patchGroups) {
@@ -42,7 +54,12 @@ record FindingsMerge(
         TableFindings ordered = new TableOrder(this, before, policy).merged();
         List<ColumnQuestion> open = questions(before);
         TableFindings found = new TableFindings(
-                groups(before, patchGroups), ordered.turns(), ordered.waits(), open, held(before, open));
+                groups(before, patchGroups),
+                ordered.turns(),
+                ordered.waits(),
+                open,
+                held(before, open),
+                leftOut(before));
         if (found.equals(TableFindings.NONE) && before.equals(found)) {
             return stated;
         }

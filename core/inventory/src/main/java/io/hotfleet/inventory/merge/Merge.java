@@ -25,6 +25,7 @@ import io.hotfleet.inventory.Evidence;
 import io.hotfleet.inventory.Evidence.Telling;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.LeftOut;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Scenario;
 import io.hotfleet.inventory.document.Location;
@@ -207,7 +208,7 @@ public final class Merge {
                 .forEach(conflicts::add);
         files.forEach(file -> askAboutPlacements(file, services));
         if (!selection.given().contains(TableChoices.ONLY)) {
-            policy = new FindingsMerge(files, described, lookup, tables, live, prunes, conflicts::add)
+            policy = new FindingsMerge(files, described, skipped(), lookup, tables, live, prunes, conflicts::add)
                     .added(policy, patchGroups);
         }
         if (strict) {
@@ -219,7 +220,7 @@ public final class Merge {
                 clusters,
                 groups,
                 domains.toList(),
-                assumptions(),
+                assumptionsFor(clusters),
                 policy,
                 events.rehearsed(),
                 conflicts.toList(),
@@ -448,6 +449,21 @@ public final class Merge {
             name = file.settings.name == null ? name : file.settings.name;
         }
         return name;
+    }
+
+    /// The Windows machines whose rows the user has left out.
+    private List<String> skipped() {
+        return unjudged.beside(machines.keySet()).stream()
+                .filter(row -> row.cause().code() == DiagnosticCode.ROWS_LEFT_OUT)
+                .map(LeftOut::machine)
+                .toList();
+    }
+
+    private Assumptions assumptionsFor(List<Cluster> clusters) {
+        Assumptions stated = assumptions();
+        return stated.storageResync() == null && clusters.stream().anyMatch(Cluster::storageSpacesDirect)
+                ? stated.with(Map.of("storageResync", Assumptions.STORAGE_RESYNC))
+                : stated;
     }
 
     private Assumptions assumptions() {

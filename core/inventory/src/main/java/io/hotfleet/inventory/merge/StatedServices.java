@@ -32,9 +32,10 @@ final class StatedServices {
         clusters.forEach(cluster -> members.put(cluster.name(), cluster.nodes()));
         groups.forEach(group -> members.put(group.name(), group.machines()));
         members.putIfAbsent(ControllerDomains.NAME, List.of());
-        Fleet.controllerDomains(machines, groups)
-                .all()
-                .forEach(domain -> members.putIfAbsent(domain.service(), List.of()));
+        Fleet.controllerDomains(machines, groups).all().forEach(domain -> {
+            members.putIfAbsent(domain.service(), List.of());
+            members.putIfAbsent(domain.writableService(), List.of());
+        });
     }
 
     /// Any host can stop a service. A site or a rack matters only to one that spans several.

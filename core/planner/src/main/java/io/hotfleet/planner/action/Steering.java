@@ -6,6 +6,7 @@ import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.ring.ExpediteGrant;
+import io.hotfleet.planner.ring.HarmedMachine;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.HarmRecord;
@@ -17,7 +18,9 @@ import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.wait.WaitCode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -65,6 +68,11 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
         boolean shown = (before.failedHealthCheck() && before.findings().shown().isEmpty())
                 || (before.waiting() != null && before.waiting().code() == WaitCode.UNHEALTHY_PEER);
         boolean marked = shown && machines.acceptUnhealthy();
+        if (shown || before.showsSuspicion()) {
+            Rollout accepted = withHarmAccepted(now, harmed -> true);
+            marked |= !accepted.equals(now);
+            now = accepted;
+        }
         if (!now.state().equals(before.state())) {
             machines.acceptFailed();
             now = now.waitingFor(null);
@@ -77,7 +85,7 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
             marked |= machines.excuseUnreachable();
             marked |= machines.abandonAccepted();
         }
-        return save(marked && now.equals(before) ? before.touched() : now);
+        return save(marked && now.version() == before.version() ? now.touched() : now);
     }
 
     /// What is wrong with these machines no longer counts, and their ring does not wait for them. They still get the
@@ -85,6 +93,29 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
     ///
     /// @param names empty for all machines that are unhealthy, and all pilots that are down or missing
     public Rollout accept(List<String> names) {
+        Predicate<HarmedMachine> isNamed = harmed -> names.stream().anyMatch(harmed.name()::equalsIgnoreCase);
+        Rollout accepted = withHarmAccepted(before, names.isEmpty() ? harmed -> true : isNamed);
+        List<String> present =
+                names.stream().filter(name -> !hasLeftHarmed(name)).toList();
+        Steering next = accepted.equals(before) ? this : new Steering(in, save(accepted.touched()), remark);
+        return present.isEmpty() && !names.isEmpty() ? next.before : next.acceptPresent(present);
+    }
+
+    /// Only for machines that have left the fleet. The others have their evidence, and its acceptance, in their marks.
+    private Rollout withHarmAccepted(Rollout rollout, Predicate<HarmedMachine> accepted) {
+        Map<Integer, HarmedMachine> left = new HashMap<>(rollout.clearance().harmed());
+        left.entrySet()
+                .removeIf(entry -> in.topology().unitNumberOf(entry.getKey()) == 0 && accepted.test(entry.getValue()));
+        return rollout.with(rollout.clearance().withHarmed(Map.copyOf(left)));
+    }
+
+    private boolean hasLeftHarmed(String name) {
+        return inAnotherCase(name).isEmpty()
+                && before.clearance().harmed().values().stream()
+                        .anyMatch(harmed -> harmed.name().equalsIgnoreCase(name));
+    }
+
+    private Rollout acceptPresent(List<String> names) {
         MachineDecisions machines = MachineDecisions.of(in, before);
         if (names.isEmpty()) {
             boolean unhealthy = machines.acceptUnhealthy();

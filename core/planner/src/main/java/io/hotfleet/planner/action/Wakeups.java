@@ -6,6 +6,7 @@ import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.RestraintStore;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.topology.TopologyChange;
+import io.hotfleet.planner.wait.WaitCode;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -61,6 +62,9 @@ public record Wakeups(RestraintStore store, long minute) {
         } else if (before.dependencies().hasMachine(member.get().number())) {
             // Other units may be waiting for it, or may have had their witness on it.
             store.wakeAll(minute);
+        } else {
+            // Its command may have taken one of the places of `slotsMax`.
+            store.wakeHeld(WaitCode.SLOT_LIMIT, 1, minute);
         }
     }
 }

@@ -27,6 +27,7 @@ import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.topology.Topology;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
@@ -154,6 +155,8 @@ public final class ChangeTrial {
                 .sorted()
                 .toList();
         List<Message> holdEnds = endsOfNewHolds();
+        List<Message> harmOfRetired =
+                rollouts(changed).flatMap(this::harmOfRetired).toList();
         MonthProtection protectedBefore = MonthProtection.atStart(unchanged);
         MonthProtection protectedAfter = MonthProtection.atStart(changed);
         UpdatePlan without = change instanceof FleetChange.ResumeFleet
@@ -172,6 +175,7 @@ public final class ChangeTrial {
                 texts(Stream.of(
                                 ServiceEffects.between(before, after),
                                 holdEnds,
+                                harmOfRetired,
                                 undoFreeze,
                                 protection.in(with),
                                 undoOutlook.map(outlook -> outlook.in(with)).orElse(List.of()),
@@ -242,6 +246,29 @@ public final class ChangeTrial {
                                 .filter(entry -> moved.contains(entry.name()))
                                 .toList())
                 .sentences();
+    }
+
+    private Stream<Message> harmOfRetired(Rollout rollout) {
+        Topology now = after.topology();
+        return new TreeMap<>(rollout.clearance().harmed())
+                .entrySet().stream()
+                        .filter(entry -> before.topology().unitNumberOf(entry.getKey()) != 0
+                                && now.unitNumberOf(entry.getKey()) == 0)
+                        .map(Map.Entry::getValue)
+                        .flatMap(harmed -> {
+                            List<String> partners = harmed.partners().stream()
+                                    .filter(machine -> now.unitNumberOf(machine) != 0)
+                                    .map(machine -> now.machine(machine).name())
+                                    .sorted()
+                                    .toList();
+                            return partners.isEmpty()
+                                    ? Stream.empty()
+                                    : Stream.of(ChangeText.EFFECT_HARM_STAYS.of(
+                                            harmed.name(),
+                                            harmed.what(),
+                                            rollout.key().id().value(),
+                                            ChangeWords.names(partners)));
+                        });
     }
 
     private List<Message> endsOfNewHolds() {

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.ahead;
 
+import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -76,6 +77,7 @@ final class PlanWarnings {
         policy.soakWarning().ifPresent(found::add);
         found.addAll(new HostEffects(in.topology(), entries).diagnostics());
         freezes(entries, found);
+        knownIssues(installations, found);
         overtaken(installations, found);
         List<Entry> timed =
                 installations.stream().filter(entry -> entry.start() != null).toList();
@@ -90,6 +92,23 @@ final class PlanWarnings {
                 .ifPresent(month -> found.add(Diagnostic.of(DiagnosticCode.PLAN_FORECAST, month)));
 
         return found;
+    }
+
+    /// Those of the updates that the plan installs. An issue for which machines wait is the reason of their entries.
+    private void knownIssues(List<Entry> installations, List<Diagnostic> found) {
+        Map<KnownIssue, List<String>> affected = new LinkedHashMap<>();
+        for (Entry entry : installations) {
+            for (KnownIssue issue : in.plan().issuesOf(entry.product(), entry.kb())) {
+                Set<String> roles =
+                        in.topology().find(entry.name()).map(Member::roles).orElse(Set.of());
+                if (issue.concerns(roles)) {
+                    affected.computeIfAbsent(issue, absent -> new ArrayList<>()).add(entry.name());
+                }
+            }
+        }
+        affected.forEach((issue, machines) -> found.add(Diagnostic.of(
+                        DiagnosticCode.KNOWN_ISSUE, issue.sentence(in.plan().catalogue()))
+                .about(machines)));
     }
 
     private void freezes(List<Entry> entries, List<Diagnostic> found) {

@@ -53,6 +53,7 @@ public final class Dependencies {
     private final Map<Integer, List<Integer>> clustersOfHost;
     private final Map<Integer, Integer> serverOfCluster;
     private final Set<Integer> unknownWitnesses;
+    private final Map<Integer, Integer> chains;
     private final List<Group> groups;
     private final ServiceMap serviceMap;
     private final HostedMachines hosts;
@@ -118,6 +119,7 @@ public final class Dependencies {
         clustersOfHost = built.clustersOfHost;
         serverOfCluster = built.serverOfCluster;
         unknownWitnesses = Set.copyOf(built.unknownWitnesses);
+        chains = OrderChains.byUnit(built.orders);
         groups = List.copyOf(built.groups);
     }
 
@@ -168,6 +170,15 @@ public final class Dependencies {
         return !hasMachine(machine)
                 ? List.of()
                 : ties(machine, Relation.FIRST).map(Tie::units).toList();
+    }
+
+    public boolean hasOrder() {
+        return !chains.isEmpty();
+    }
+
+    /// How many machines wait for the unit one after another, at most.
+    public int chainAfter(int unit) {
+        return chains.getOrDefault(unit, 0);
     }
 
     /// The domain controllers from which only their role keeps this one apart.
@@ -374,7 +385,9 @@ public final class Dependencies {
         /// After the groups. One covers a controller if it is meant for controllers, or has a second one.
         ///
         /// @param standingAlone those that a group without other members covers
-        public void controllers(List<Place> all, Set<Place> standingAlone) {
+        /// @param readOnly those that cannot be the second one for a writable controller
+        public void controllers(List<Place> all, Set<Place> standingAlone, Set<Place> readOnly) {
+            Set<Integer> replicas = readOnly.stream().map(Place::machine).collect(Collectors.toSet());
             Set<Integer> numbers = all.stream().map(Place::machine).collect(Collectors.toSet());
             Set<Integer> covered = groups.stream()
                     .filter(group -> group.spec().machines().size() > 1)
@@ -385,7 +398,7 @@ public final class Dependencies {
                                     > 1)
                     // A group with limits may let its controllers restart together.
                     .filter(group -> group.spec().limits().isDefault())
-                    .flatMap(group -> group.machines().stream())
+                    .flatMap(group -> coveredBy(group, replicas))
                     .collect(Collectors.toSet());
             List<Place> uncovered = all.stream()
                     .filter(one -> !covered.contains(one.machine()) && !standingAlone.contains(one))
@@ -396,6 +409,13 @@ public final class Dependencies {
                 all.forEach(
                         one -> add(one, toUncovered.unitByMachine().containsKey(one.machine()) ? toAll : toUncovered));
             }
+        }
+
+        private static Stream<Integer> coveredBy(Group group, Set<Integer> readOnly) {
+            List<Integer> replicas =
+                    group.machines().stream().filter(readOnly::contains).toList();
+            boolean hasOneWritable = !replicas.isEmpty() && group.machines().size() - replicas.size() == 1;
+            return hasOneWritable ? replicas.stream() : group.machines().stream();
         }
 
         /// @param declared the cluster's registered nodes; empty if it is not declared

@@ -87,7 +87,8 @@ public final class HostedMachines {
             boolean hasOtherHost = hasHostOutside
                     || placements.drains(host.machine())
                     || allHosts.stream().anyMatch(other -> !loss.machines().contains(other.machine()));
-            built.addStopped(host.machine(), loss, service -> !RestartException.mayStop(service, policy, hasOtherHost));
+            built.addStopped(
+                    host.machine(), loss, service -> !RestartException.mayStop(service, map, policy, hasOtherHost));
         }
         map.takingTurns().forEach(built::addService);
         return built;

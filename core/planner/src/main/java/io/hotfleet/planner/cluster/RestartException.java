@@ -89,9 +89,9 @@ public enum RestartException {
     /// Whether a host may restart although that stops the service.
     ///
     /// @param hasOtherHost false if no member could be moved away, so that holding the host would help nobody
-    static boolean mayStop(Service service, Policy policy, boolean hasOtherHost) {
-        boolean onlyTakesTurns = service.kind() == Service.Kind.GENERAL_GROUP
-                && !service.limits().hasMinimum();
+    static boolean mayStop(Service service, ServiceMap map, Policy policy, boolean hasOtherHost) {
+        boolean isGuess = service.limits().isProposed() && !service.limits().hasMinimum();
+        boolean onlyTakesTurns = isGuess || map.isAuxiliary(service);
         return !hasOtherHost || onlyTakesTurns || policy.allowsOutageOf(service.name());
     }
 

@@ -40,7 +40,6 @@ public record Service(
         CONTROLLERS_BY_ROLE,
         /// The controllers of one of several domains. They take turns in their groups or by their role, not here.
         DOMAIN,
-        /// Without a minimum, it may mean no more than "not at once".
         GENERAL_GROUP;
 
         public boolean isOfControllers() {

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.cluster;
 
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.cluster.Dependencies.Place;
@@ -76,22 +77,24 @@ public final class ServiceMap {
                 .toList();
     }
 
-    /// Adds a domain to `allowOutages` if that names `domain-controllers`, or a group with all its controllers.
+    /// Adds a domain, or its writable controllers, to `allowOutages` if that names `domain-controllers`, or a service
+    /// of controllers with all of them.
     public Policy allowingOutagesOfDomains(Policy policy) {
-        if (acrossDomains.isEmpty() || policy.allowOutages() == null) {
+        if (policy.allowOutages() == null) {
             return policy;
         }
+        List<Service> named = Stream.concat(services.stream(), acrossDomains.stream())
+                .filter(service -> service.kind().isOfControllers() && policy.allowsOutageOf(service.name()))
+                .toList();
         List<String> allowed = new ArrayList<>(policy.allowOutages());
         for (Service service : services) {
             boolean isCovered = policy.allowsOutageOf(Service.CONTROLLERS)
-                    || acrossDomains.stream()
-                            .filter(group -> policy.allowsOutageOf(group.name()))
-                            .anyMatch(group -> group.members().containsAll(service.members()));
+                    || named.stream().anyMatch(other -> other.members().containsAll(service.members()));
             if (service.kind() == Service.Kind.DOMAIN && isCovered && !policy.allowsOutageOf(service.name())) {
                 allowed.add(service.name());
             }
         }
-        return policy.with(PolicySetting.ALLOW_OUTAGES, allowed);
+        return allowed.equals(policy.allowOutages()) ? policy : policy.with(PolicySetting.ALLOW_OUTAGES, allowed);
     }
 
     /// Those of which the machine is a member, a host of the witness or a claimant, including [#acrossDomains].
@@ -99,10 +102,12 @@ public final class ServiceMap {
         return byMachine.getOrDefault(machine, List.of());
     }
 
-    /// Whether it is a general group without a minimum that has the members of a declared cluster or an availability
-    /// group, and so cannot stop unless that does.
-    public boolean onlyRepeats(Service group) {
-        return group.kind() == Service.Kind.GENERAL_GROUP && originalOf(group).isPresent();
+    /// Whether it is a general group without a minimum that is no service of its own: it keeps machines apart as a
+    /// precaution, or has the members of a declared cluster or an availability group.
+    public boolean isAuxiliary(Service group) {
+        return group.kind() == Service.Kind.GENERAL_GROUP
+                && !group.limits().hasMinimum()
+                && (GroupNames.isPrecaution(group.name()) || originalOf(group).isPresent());
     }
 
     public Placements placements() {

@@ -16,6 +16,7 @@ import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.restart.RelatedMachines;
 import io.hotfleet.planner.restart.Restraints;
+import io.hotfleet.planner.ring.HarmedMachine;
 import io.hotfleet.planner.ring.RingGate;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.selection.Reinstatements;
@@ -27,6 +28,8 @@ import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -237,6 +240,28 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                                 RolloutReason.PEER_UNHEALTHY.of(
                                         member.name(), kb, other.name(), evidence.what(), rollout.id()));
                     }
+                }
+            }
+        }
+        return formerPeer(member, own, kb, peers);
+    }
+
+    /// A harmed machine that has left the fleet, or is no longer related to this one.
+    private @Nullable Obstacle formerPeer(
+            Member member, Offer own, String kb, List<Map.Entry<UnitSnapshot, Member>> present) {
+        for (RolloutGates.Entry rollout : gates.withHarmedMachines()) {
+            boolean isSameUpdate = counterparts(own, rollout.product()).stream()
+                    .anyMatch(offer -> gates.of(offer).equals(Optional.of(rollout)));
+            for (Map.Entry<Integer, HarmedMachine> entry :
+                    new TreeMap<>(rollout.clearance().harmed()).entrySet()) {
+                HarmedMachine harmed = entry.getValue();
+                if (isSameUpdate
+                        && harmed.partners().contains(member.number())
+                        && present.stream().noneMatch(peer -> peer.getValue().number() == entry.getKey())) {
+                    return new Obstacle(
+                            WaitCode.UNHEALTHY_PEER,
+                            RolloutReason.FORMER_PEER_UNHEALTHY.of(
+                                    member.name(), kb, harmed.name(), harmed.what(), rollout.id()));
                 }
             }
         }

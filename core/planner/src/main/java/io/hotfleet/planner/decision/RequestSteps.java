@@ -116,7 +116,10 @@ public final class RequestSteps {
                         .filter(offer -> offer instanceof Offer.Regular && offer.appears() <= minute)
                         .filter(offer -> has == null || has.appears() < offer.appears())
                         .findFirst()
-                        .map(month -> new Obstacle(WaitCode.NOT_OFFERED, WaitText.MONTH_WITHHELD.of(month.month()))))
+                        .map(month -> new Obstacle(
+                                WaitCode.NOT_OFFERED,
+                                selector.whySkipped(node, member, minute)
+                                        .orElseGet(() -> WaitText.MONTH_WITHHELD.of(month.month())))))
                 .or(() -> Optional.of(node)
                         .filter(one -> one.doubtsHotpatch(plan, member.product()))
                         .map(one -> new Obstacle(WaitCode.NOT_OFFERED, ExposureText.WHY_VBS_STOPPED.of(one.kb()))))

@@ -17,6 +17,7 @@ import io.hotfleet.planner.restart.PartnerTurns;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.restart.Restraints;
+import io.hotfleet.planner.restart.TurnOrder;
 import io.hotfleet.planner.ring.OtherGate;
 import io.hotfleet.planner.selection.UpdateSelector;
 import io.hotfleet.planner.unit.UnitSnapshot;
@@ -133,11 +134,13 @@ public final class UnitDecider {
             return decision;
         }
         Command command = act.command();
+        TurnOrder order = new TurnOrder(rules.related().dependencies(), new MissedWindows(selector));
         Optional<Hold> wait = command.restart()
-                ? new PartnerTurns(rules, this::readyToRestart)
+                ? new PartnerTurns(rules, order, this::readyToRestart)
                         .turn(unit, unit.unit().member(command.machine()), minute)
                 : Optional.empty();
-        wait = wait.or(() -> new HostTurns(rules, this::readyToRestart, this::fitsRestart).turn(unit, command, minute));
+        wait = wait.or(
+                () -> new HostTurns(rules, order, this::readyToRestart, this::fitsRestart).turn(unit, command, minute));
         return wait.isPresent() ? wait.get() : decision;
     }
 

@@ -117,11 +117,20 @@ final class WorkSelector {
 
     /// A request frees only the updates that were confirmed from the rings.
     private @Nullable Work installation(UnitSnapshot unit, Node node, Member member, long minute) {
-        Work usual = expeditedFirst(unit, node, member, minute);
+        Work begun = awaitingRestart(unit, node, member, minute);
+        Work usual = isFree(begun) ? begun : expeditedFirst(unit, node, member, minute);
         Work early = node.marks().isRequested(RequestAction.UPDATE, minute)
                 ? installation(WithoutRings.selector(selector, false), unit, node, member, minute)
                 : null;
         return early != null && early.isRequested(node, minute) && (isFree(early) || !isFree(usual)) ? early : usual;
+    }
+
+    /// An update that lacks only its restart is finished first, because Windows installs no hotpatch before that.
+    private @Nullable Work awaitingRestart(UnitSnapshot unit, Node node, Member member, long minute) {
+        Mark.Event deferred = node.marks().owesRestart() ? node.marks().first(Mark.Kind.DEFERRED) : null;
+        return deferred == null
+                ? null
+                : installation(selector.among(offer -> offer.has(deferred.kb())), unit, node, member, minute);
     }
 
     /// An update that the machine cannot take must not keep others from it: a later one may be the fix, and an earlier

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// 2. Begin at once if the unit has no window, or if a request or the [WindowExemptions] cover the work.
 /// 3. Otherwise wait for the window. Inside it, begin only if the longest assumed drain, installation and restart end
 ///    before it closes, and else wait for the next one. A hotpatch may also use the window for hotpatches.
+///    A host also waits for the [GuestWindows].
 /// 4. Begin nothing that could run into a freeze, whatever exempts it from windows. A freeze counts as a closed window,
 ///    and not as an obstacle, so that rings and batches keep their order across it. Only the
 ///    [FreezeExceptions] pass it.
@@ -198,17 +199,34 @@ final class WorkTiming {
         long offer =
                 free || work.selected() == null ? 0 : work.selected().offer().appears();
         MaintenanceWindow window = exemptions.window(unit.unit(), work);
-        if (free || window == null) {
+        if (free) {
             return new Act(command(unit, work, minute), offer, 0);
         }
-        MaintenanceWindow.Span span = windows.at(window, minute);
-        if (span.start() > minute) {
-            return new Wait(span.start(), WaitCode.WINDOW);
+        MaintenanceWindow.Span span = window == null ? null : windows.at(window, minute);
+        if (window != null && span != null) {
+            if (span.start() > minute) {
+                return new Wait(span.start(), WaitCode.WINDOW);
+            }
+            if (longestSeconds(unit.unit(), work) > (span.end() - minute) * SECONDS_A_MINUTE) {
+                // A window and an extra one can join into one that never closes, whose spans overlap.
+                return new Wait(
+                        Math.max(span.end(), windows.at(window, span.end()).start()), WaitCode.WINDOW);
+            }
         }
-        // A window and an extra one can join into one that never closes, whose spans overlap.
-        return longestSeconds(unit.unit(), work) <= (span.end() - minute) * SECONDS_A_MINUTE
-                ? new Act(command(unit, work, minute), offer, span.start())
-                : new Wait(Math.max(span.end(), windows.at(window, span.end()).start()), WaitCode.WINDOW);
+        long suitsGuests = startForGuests(unit, work, minute);
+        return suitsGuests > minute
+                ? new Wait(suitsGuests, WaitCode.WINDOW)
+                : new Act(command(unit, work, minute), offer, span == null ? 0 : span.start());
+    }
+
+    private long startForGuests(UnitSnapshot unit, Work work, long minute) {
+        boolean mayHaveGuests = work.restart()
+                && rules.related().concerns(work.member().number())
+                && !unit.node(work.member().number()).marks().owesRestart();
+        return mayHaveGuests
+                ? new GuestWindows(selector, rules)
+                        .start(unit.unit(), work, minute, minutes(longestSeconds(unit.unit(), work)))
+                : minute;
     }
 
     /// Each attempt to drain a node interrupts its roles, so there are two in a window, or in a day without one.

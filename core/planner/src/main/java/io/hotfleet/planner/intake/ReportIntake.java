@@ -1,13 +1,17 @@
 package io.hotfleet.planner.intake;
 
+import io.hotfleet.domain.catalog.EndOfServicing;
+import io.hotfleet.domain.message.WindowsError;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.Uninstalls;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.policy.Offer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -46,6 +50,13 @@ public record ReportIntake(Supplier<FleetPlan> plan, long lostUntil, long receiv
     /// @throws ReportRefused if the report contradicts the commands or the catalogue
     public Taken take(Sender sender, NodeReport told, @Nullable Command open) {
         NodeReport report = open == null ? told : told.endingFrom(earliestEnd(told, open));
+        if (isRefusedForLicence(report, sender.member())) {
+            report = report.restated(
+                    report.command(),
+                    NodeReport.Outcome.DEFERRED,
+                    report.state(),
+                    new ReportMeaning(ReportMeaning.ReportCode.LICENCE_REFUSED, null));
+        }
         Node before = sender.node();
         Node node = before.withAgent(sender.uninstalls());
         if (open == null && told.command() != 0 && told.command() <= lostUntil) {
@@ -85,5 +96,15 @@ public record ReportIntake(Supplier<FleetPlan> plan, long lostUntil, long receiv
         long worked = Duration.ofSeconds((long) report.drainSeconds() + report.installSeconds() + report.downSeconds())
                 .toMinutes();
         return Math.max(open.at() + 1, report.at() < open.at() + worked ? received : 0);
+    }
+
+    /// That says nothing about the update. For any other release, the same error is an ordinary failure.
+    private boolean isRefusedForLicence(NodeReport report, Member member) {
+        if (report.outcome() != NodeReport.Outcome.FAILED
+                || !WindowsError.NO_EXTENDED_UPDATES.equals(WindowsError.codeIn(report.state()))) {
+            return false;
+        }
+        Offer.Dated row = plan.get().row(member.product(), report.kb());
+        return row != null && EndOfServicing.isExtended(row.release());
     }
 }

@@ -60,14 +60,7 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
                         ? marks.with(absence(report, marks), applied.after().kb(), report.at())
                         : marks;
             case PROGRESS -> report.command() == 0 ? membership(applied, marks) : started(report, marks);
-            case DEFERRED ->
-                NotOffered.marked(
-                        marks.with(Mark.Kind.DEFERRED, report.kb(), report.at())
-                                .with(Mark.Deferrals.after(marks.deferrals(), report)),
-                        report,
-                        plan,
-                        sender.member().product(),
-                        applied.after().kb());
+            case DEFERRED -> deferred(applied, marks);
             case FAILED ->
                 applied.answered() != null && applied.answered().restart() ? returned(applied, marks) : marks;
             case ONLINE, INSTALLED, RESTARTED -> {
@@ -76,6 +69,20 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
                 yield StatedUpdate.Statement.of(report).isPresent() ? returned(applied, now) : now;
             }
         };
+    }
+
+    private Marks deferred(AppliedReport applied, Marks marks) {
+        NodeReport report = applied.report();
+        if (report.is(ReportMeaning.ReportCode.LICENCE_REFUSED)) {
+            return marks.withoutDeferrals().with(Mark.Kind.LICENCE_REFUSED, report.kb(), received);
+        }
+        return NotOffered.marked(
+                marks.with(Mark.Kind.DEFERRED, report.kb(), report.at())
+                        .with(Mark.Deferrals.after(marks.deferrals(), report)),
+                report,
+                plan,
+                sender.member().product(),
+                applied.after().kb());
     }
 
     private static Marks started(NodeReport report, Marks marks) {

@@ -87,6 +87,8 @@ public sealed interface Mark
         ONLY_CUMULATIVE_OFFERED(MarkEnd.NEXT_UPDATE),
         /// The update source offers a KB that the catalogue lacked.
         UNKNOWN_OFFER(MarkEnd.NEXT_UPDATE),
+        /// Windows has refused the update, because the server lacks Extended Security Updates.
+        LICENCE_REFUSED(MarkEnd.NEXT_UPDATE, MarkEnd.OFFER),
         /// An operator has given up on an installation from which the machine has not come back.
         ABANDONED(MarkEnd.CONTACT),
         /// The machine began to install the update, and stayed away for too long outside an outage.

@@ -51,6 +51,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
     /// The events that say nothing about a machine's health.
     private static final long HARMLESS = bit(Kind.DEFERRED)
             | bit(Kind.SLOT_TAKEN)
+            | bit(Kind.LICENCE_REFUSED)
             | bit(Kind.OVERRUN_ACCEPTED)
             | bit(Kind.SUPERSEDED)
             | bit(Kind.SUCCESSOR)
@@ -289,6 +290,12 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return first(Mark.Deferrals.class);
     }
 
+    /// Whether it has installed an update, and had to defer the restart because its window was over.
+    public boolean owesRestart() {
+        Mark.Deferrals series = has(Kind.DEFERRED) ? deferrals() : null;
+        return series != null && series.code() == ReportMeaning.ReportCode.WINDOW_ENDED;
+    }
+
     public Marks withoutDeferrals() {
         return without(mark -> mark instanceof Mark.Deferrals);
     }
@@ -448,7 +455,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                             GUESTS_OFF,
                             REVERTED -> Importance.HISTORY;
 
-                    case REMOVED, UNDONE, UNINSTALLED, RETURNED_WITHOUT, FOUND_GONE, REVERTED_AGAIN ->
+                    case REMOVED, UNDONE, UNINSTALLED, RETURNED_WITHOUT, FOUND_GONE, REVERTED_AGAIN, LICENCE_REFUSED ->
                         Importance.PROHIBITION;
                     case DOWN,
                             SILENT,

@@ -96,7 +96,11 @@ public record ReportMeaning(
         /// The agent returns its command because Hotfleet has withdrawn it. That is no trouble of the machine.
         WITHDRAWN,
         /// A host cannot list its virtual machines, so it is unknown what its restart would take down.
-        GUESTS_UNKNOWN
+        GUESTS_UNKNOWN,
+        /// The update is installed, but the window was over before its restart.
+        WINDOW_ENDED,
+        /// Windows has refused the update, because the server lacks Extended Security Updates.
+        LICENCE_REFUSED
     }
 
     public ReportMeaning(@Nullable ReportCode code, @Nullable String build) {

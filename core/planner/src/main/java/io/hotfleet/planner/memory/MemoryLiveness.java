@@ -192,6 +192,12 @@ final class MemoryLiveness implements Liveness {
         return () -> unknown;
     }
 
+    /// Here, an entitlement is given together with its machine.
+    @Override
+    public List<Integer> awaitingEntitlement(Collection<Integer> machines, long minute) {
+        return List.of();
+    }
+
     @Override
     public boolean hasReports() {
         return registry.topology()

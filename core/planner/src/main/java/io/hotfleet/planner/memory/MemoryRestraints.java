@@ -8,6 +8,7 @@ import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.state.HoldStore;
 import io.hotfleet.planner.wait.Obstacle;
+import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -150,6 +151,23 @@ final class MemoryRestraints implements HoldStore {
     @Override
     public void wake(long minute) {
         Stream.concat(units.obstacles().keySet().stream(), commands.units()).forEach(unit -> units.wake(unit, minute));
+    }
+
+    @Override
+    public boolean wakeHeld(WaitCode code, int count, long minute) {
+        int[] held = units.obstacles().entrySet().stream()
+                .filter(entry -> entry.getValue().code() == code)
+                .mapToInt(Map.Entry::getKey)
+                .sorted()
+                .limit(count)
+                .toArray();
+        wakeUnits(held, minute);
+        return held.length > 0;
+    }
+
+    @Override
+    public List<Integer> commanded() {
+        return commands.units().toList();
     }
 
     @Override

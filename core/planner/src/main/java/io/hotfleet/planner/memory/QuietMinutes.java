@@ -1,5 +1,6 @@
 package io.hotfleet.planner.memory;
 
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.decision.UnitDecider;
 import io.hotfleet.planner.intake.AppliedReport;
 import io.hotfleet.planner.intake.ReportApplier;
@@ -145,7 +146,8 @@ final class QuietMinutes {
         return troubled.isEmpty()
                 && !state.hasPendingReports()
                 && disturbances.floor(minute) == null
-                && counted.in().plan().blocks().isEmpty();
+                && counted.in().plan().blocks().isEmpty()
+                && counted.in().policy().slotLimit() == Policy.SLOTS_MAX;
     }
 
     /// Returns whether the reports could change a rollout.

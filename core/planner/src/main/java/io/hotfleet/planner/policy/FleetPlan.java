@@ -1,6 +1,7 @@
 package io.hotfleet.planner.policy;
 
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.RegularOffer;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.ExtraWindows;
@@ -43,6 +44,8 @@ public final class FleetPlan {
     private final Map<String, long[]> newestChoices = new HashMap<>();
     private final Map<String, Offer> byRollout = new HashMap<>();
     private final Map<String, Map<String, Offer>> byKb = new HashMap<>();
+    private final Map<String, List<KnownIssue>> issuesByKb = new HashMap<>();
+    private final Map<String, List<KnownIssue>> issuesByFix = new HashMap<>();
     private final long start;
     private final long periodEnd;
     private final long[] monthEnds;
@@ -70,6 +73,7 @@ public final class FleetPlan {
         this.monthEnds = months().stream()
                 .mapToLong(month -> Minutes.firstOf(month.plusMonths(1)))
                 .toArray();
+        catalogue.knownIssues().forEach(this::index);
         for (String product : catalogue.products()) {
             offers.put(product, offersOf(product));
             rolloutOffers(product).forEach(offer -> byRollout.putIfAbsent(offer.rollout(), offer));
@@ -80,6 +84,32 @@ public final class FleetPlan {
             wakings.put(product, wakingsOf(product));
             newestChoices.put(product, newestChoicesOf(product));
         }
+    }
+
+    private void index(KnownIssue issue) {
+        issuesByKb.computeIfAbsent(issue.kb(), absent -> new ArrayList<>()).add(issue);
+        if (definition.policy().avoidsKnownIssues() && issue.isConfirmedForRoles()) {
+            issue.fixedBy().forEach(fix -> issuesByFix
+                    .computeIfAbsent(fix, absent -> new ArrayList<>())
+                    .add(issue));
+        }
+    }
+
+    public List<KnownIssue> issuesOf(String product, String kb) {
+        return ofProduct(issuesByKb.get(kb), product);
+    }
+
+    /// Only those whose fix the policy gives to the machines that they concern.
+    public List<KnownIssue> issuesFixedBy(String product, String kb) {
+        return ofProduct(issuesByFix.get(kb), product);
+    }
+
+    private static List<KnownIssue> ofProduct(List<KnownIssue> issues, String product) {
+        return issues == null
+                ? List.of()
+                : issues.stream()
+                        .filter(issue -> issue.product().equals(product))
+                        .toList();
     }
 
     static long minute(Release release) {
@@ -281,9 +311,14 @@ public final class FleetPlan {
     }
 
     private boolean admits(Release outOfBand) {
-        if (!definition.covers(outOfBand.month())) {
-            return false;
-        }
+        boolean isFix = !issuesFixedBy(outOfBand.product(), outOfBand.kb()).isEmpty()
+                && (outOfBand.track() != Release.TrackEffect.KEEPS
+                        || definition.strategy().hotpatches());
+        return definition.covers(outOfBand.month()) && (isFix || isForAll(outOfBand));
+    }
+
+    /// Whether the policy's `outOfBand` admits the release. Any other is offered only as the fix of a known issue.
+    public boolean isForAll(Release outOfBand) {
         boolean keeps = outOfBand.track() == Release.TrackEffect.KEEPS;
         return switch (definition.policy().outOfBand()) {
             case NONE -> false;

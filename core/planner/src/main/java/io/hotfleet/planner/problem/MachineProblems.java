@@ -1,5 +1,6 @@
 package io.hotfleet.planner.problem;
 
+import io.hotfleet.domain.catalog.EndOfServicing;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
@@ -76,6 +77,8 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                             : missedWindow().or(this::behind))
                     .ifPresent(found::add);
         }
+        awaitedFix().ifPresent(found::add);
+        support().ifPresent(found::add);
         otherInstaller().ifPresent(found::add);
         Mark.Event unknown = node().marks().first(Mark.Kind.UNKNOWN_OFFER);
         if (unknown != null) {
@@ -312,6 +315,49 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                         ProblemKind.HOST_HELD, "", HostText.CAUSE_HOST_HELD.of(), HostText.DO_MOVE_GUEST.of(), why));
     }
 
+    /// Under `knownIssues: hold`, the user has decided already.
+    private Optional<Problem> awaitedFix() {
+        if (member.roles().isEmpty() || !reader.in().policy().avoidsKnownIssues()) {
+            return Optional.empty();
+        }
+        return reader.in()
+                .selector(reader.gates())
+                .awaitedFix(node(), member, reader.minute())
+                .map(issue -> own(
+                                ProblemKind.KNOWN_ISSUE,
+                                issue.kb(),
+                                issue.sentence(reader.plan().catalogue()),
+                                ProblemText.DO_AWAIT_FIX.of(issue.kb()),
+                                null)
+                        .offering(ActionKind.ACCEPT_KNOWN_ISSUE.with("kb", issue.kb())));
+    }
+
+    /// A server that has installed such an update has answered the question itself.
+    private Optional<Problem> support() {
+        Offer.Dated has = reader.plan().row(member.product(), node().kb());
+        boolean isProved = has != null && EndOfServicing.isExtended(has.release());
+        return reader.in()
+                .selector(reader.gates())
+                .extendedSupport(node(), member, reader.minute())
+                .flatMap(support -> switch (support) {
+                    case LICENSED -> Optional.empty();
+                    case NONE ->
+                        plain(
+                                ProblemKind.OUT_OF_SUPPORT,
+                                ProblemText.CAUSE_OUT_OF_SUPPORT,
+                                ProblemText.DO_BUY_EXTENDED_UPDATES,
+                                Minutes.NEVER);
+                    case UNKNOWN ->
+                        isProved
+                                ? Optional.empty()
+                                : plain(
+                                        ProblemKind.SUPPORT_UNKNOWN,
+                                        ProblemText.CAUSE_SUPPORT_UNKNOWN,
+                                        ProblemText.DO_STATE_EXTENDED_UPDATES,
+                                        Minutes.NEVER);
+                });
+    }
+
     private Optional<Problem> noAgent() {
         return plain(
                 ProblemKind.NO_AGENT, ProblemText.CAUSE_NO_AGENT, ProblemText.DO_INSTALL_AGENT, member.unknownSince());
@@ -375,7 +421,9 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
         long lost = Math.min(
                 series.first() + DAY_MINUTES,
                 window == null ? Minutes.NEVER : window.at(series.first()).end());
-        if (series.last() - series.first() < Problems.ORDINARY_WAIT.toMinutes() && reader.minute() < lost) {
+        boolean isOrdinary =
+                series.last() - series.first() < Problems.ORDINARY_WAIT.toMinutes() && reader.minute() < lost;
+        if (isOrdinary && !node().marks().owesRestart()) {
             return Optional.empty();
         }
         Message reason =

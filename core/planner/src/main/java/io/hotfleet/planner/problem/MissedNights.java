@@ -18,6 +18,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveView;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
@@ -44,6 +45,12 @@ import org.jspecify.annotations.NullMarked;
 final class MissedNights {
     /// By rollout and ring, when work began.
     private final Map<RolloutId, NavigableMap<Integer, Long>> begun = new HashMap<>();
+
+    /// By host, when it got the update; NEVER while it may be waiting for its guests. Whatever follows it counts from
+    /// then.
+    private final Map<RingOfRollout, Map<Integer, Long>> hostsDone = new HashMap<>();
+
+    private record RingOfRollout(RolloutId rollout, int ring) {}
 
     /// The machines that only wait for their turn.
     private final Map<Queue, BitSet> waiting = new HashMap<>();
@@ -81,6 +88,10 @@ final class MissedNights {
         Node node = progress.facts().snapshot().node(member.number());
         MaintenanceWindow window = unit.window();
         long installed = node.marks().installedAt();
+        if (mayAwaitGuests(in.topology(), unit, member)) {
+            readHost(progress, member, offer.has(node.kb()) ? installed : 0);
+            return;
+        }
         if (offer.has(node.kb()) && installed > 0) {
             long start = window == null ? installed : window.at(installed - 1).start();
             begun.computeIfAbsent(rollout.key().id(), absent -> new TreeMap<>())
@@ -98,6 +109,23 @@ final class MissedNights {
                     readyFrom(progress, member));
             waiting.computeIfAbsent(queue, absent -> new BitSet()).set(member.number());
         }
+    }
+
+    /// Such a host has no night of its own, because it may wait for the windows of its guests.
+    private static boolean mayAwaitGuests(Topology topology, Unit unit, Member member) {
+        return topology.dependencies().hosts().guestsOf(member.number()).stream()
+                .map(carried -> topology.window(carried.guest().unit()))
+                .anyMatch(window -> window != null && !window.equals(unit.window()));
+    }
+
+    /// @param installed when it got the update; 0 if it has not
+    private void readHost(UnitProgress progress, Member host, long installed) {
+        Map<Integer, Long> byHost = hostsDone.computeIfAbsent(
+                new RingOfRollout(
+                        progress.rollout().key().id(),
+                        progress.facts().snapshot().unit().ring()),
+                absent -> new HashMap<>());
+        byHost.put(host.number(), progress.needsRestart(host) ? Minutes.NEVER : installed);
     }
 
     private static boolean awaitsOnlyTurn(UnitProgress progress, Member member) {
@@ -132,6 +160,8 @@ final class MissedNights {
     void forget(BitSet machines) {
         waiting.values().forEach(some -> some.andNot(machines));
         waiting.values().removeIf(BitSet::isEmpty);
+        hostsDone.values().forEach(byHost -> byHost.keySet().removeIf(machines::get));
+        hostsDone.values().removeIf(Map::isEmpty);
     }
 
     /// @param found takes machines that have missed their night, and a way to make the problem of each
@@ -178,7 +208,14 @@ final class MissedNights {
                 .headMap(opened.size())
                 .forEach((ring, start) -> {
                     long begins = Math.max(Math.max(start, opened.get(ring)), rollout.started());
-                    plans.put(ring, new PlannedNights(in.plan().definition(), in.topology(), offer, ring, begins));
+                    for (long done : hostsDone
+                            .getOrDefault(new RingOfRollout(rollout.key().id(), ring), Map.of())
+                            .values()) {
+                        begins = Math.max(begins, done);
+                    }
+                    if (begins < Minutes.NEVER) {
+                        plans.put(ring, new PlannedNights(in.plan().definition(), in.topology(), offer, ring, begins));
+                    }
                 });
         return plans;
     }

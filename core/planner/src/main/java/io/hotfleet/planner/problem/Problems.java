@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,6 +61,9 @@ import org.jspecify.annotations.Nullable;
 public final class Problems {
     /// Restarts and retries cause shorter waits in every rollout.
     static final Duration ORDINARY_WAIT = Duration.ofMinutes(30);
+
+    /// `apply` registers a machine first, and then brings its entitlement.
+    private static final long ENTITLEMENT_MINUTES = 10;
 
     private final Map<String, Group> groups = new HashMap<>();
 
@@ -150,6 +154,7 @@ public final class Problems {
         ExposureProblems exposed = new ExposureProblems(reader, rollouts);
         OverdueGuests overdue = new OverdueGuests(reader, rollouts);
         UpdateSelector ahead = WithoutRings.selector(reader.in().selector(reader.gates()), false);
+        Map<Integer, Case> unlicensed = new TreeMap<>();
 
         for (UnitReader.Facts facts : units) {
             Unit unit = facts.snapshot().unit();
@@ -196,9 +201,23 @@ public final class Problems {
                         nights.read(progress, member, found.stream().noneMatch(own::explainsDelay));
                     }
                 }
-                found.forEach(
-                        problem -> add(member.number(), new Case(problem, own.hasWork() ? RingWindow.of(unit) : null)));
+                for (Problem problem : found) {
+                    Case one = new Case(problem, own.hasWork() ? RingWindow.of(unit) : null);
+                    if (problem.id().equals(WaitCode.ENTITLEMENT_MISSING.name())) {
+                        unlicensed.put(member.number(), one);
+                    } else {
+                        add(member.number(), one);
+                    }
+                }
             }
+        }
+        if (!unlicensed.isEmpty()) {
+            reader.in()
+                    .state()
+                    .liveness()
+                    .awaitingEntitlement(unlicensed.keySet(), reader.minute() - ENTITLEMENT_MINUTES)
+                    .forEach(unlicensed::remove);
+            unlicensed.forEach(this::add);
         }
     }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Remedies {
     private static final Map<ProblemText, ActionKind> ACTIONS = Map.of(
             ProblemText.DO_RESTART, ActionKind.RESTART_MACHINES,
+            ProblemText.DO_FINISH_RESTART, ActionKind.FINISH_RESTART,
             ProblemText.DO_RESUME_FLEET, ActionKind.RESUME_FLEET,
             ProblemText.DO_REVIEW_RESTORE, ActionKind.RESUME_FLEET,
             ProblemText.DO_LIFT_HOLD, ActionKind.SHOW_HOLDS,
@@ -66,6 +67,7 @@ final class Remedies {
         ProblemText text =
                 switch (code) {
                     case RESTART_PENDING -> ProblemText.DO_RESTART;
+                    case WINDOW_ENDED -> ProblemText.DO_FINISH_RESTART;
                     case NOT_OFFERED -> ProblemText.DO_APPROVE_AT_SOURCE;
                     case SOURCE_UNREACHABLE -> ProblemText.DO_REACH_SOURCE;
                     case DISK_FULL -> ProblemText.DO_FREE_SPACE;

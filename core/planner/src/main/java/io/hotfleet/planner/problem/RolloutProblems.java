@@ -1,6 +1,8 @@
 package io.hotfleet.planner.problem;
 
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
@@ -47,13 +49,13 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                 && in.policy().needsApproval()
                 && !approved.contains(rollout.key().id().value())) {
             RolloutActions own = actions.get();
-            found.add(Problem.of(
+            found.add(withKnownIssues(Problem.of(
                             ProblemKind.APPROVAL,
                             "",
                             // Machines whose installed update is unknown do not count as lacking it.
                             ProblemText.CAUSE_APPROVAL.of(
                                     lacking > 0 ? lacking : own.progress().outstanding()),
-                            ProblemText.DO_APPROVE.of())
+                            ProblemText.DO_APPROVE.of()))
                     .offering(own.action(ActionKind.APPROVE))
                     .offering(own.siblings().isEmpty() ? List.of() : List.of(own.action(ActionKind.APPROVE_MONTH)))
                     .from(rollout.started()));
@@ -65,6 +67,16 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
         }
         found.replaceAll(this::withReleased);
         return found;
+    }
+
+    private Problem withKnownIssues(Problem approval) {
+        Problem noted = approval;
+        for (Release release : rollout.releases(in.plan())) {
+            for (KnownIssue issue : in.plan().issuesOf(rollout.key().product(), release.kb())) {
+                noted = noted.noting(issue.sentence(in.plan().catalogue()));
+            }
+        }
+        return noted;
     }
 
     private Problem withReleased(Problem problem) {

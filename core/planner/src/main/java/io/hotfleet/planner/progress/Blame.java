@@ -5,10 +5,12 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Incident;
+import io.hotfleet.planner.selection.ExtendedSupport;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.UnitSnapshot;
@@ -42,7 +44,22 @@ record Blame(UnitProgress unit, Member member) {
                 || unit.isSpared(member)
                 || isHeldHost()
                 || isUnobserved()
+                || mayLackLicence()
                 || (marks().stillHas(Mark.Ruling.EXCUSED) && isTroubled());
+    }
+
+    /// Whether its source has not offered an update that needs Extended Security Updates, which it may not have.
+    boolean mayLackLicence() {
+        Mark.Deferrals series = marks().deferrals();
+        return series != null
+                && series.code() == ReportMeaning.ReportCode.NOT_OFFERED
+                && unit.offer() != null
+                && ExtendedSupport.isNeededFor(unit.offer())
+                && ExtendedSupport.of(
+                                unit.facts().snapshot().node(member.number()),
+                                unit.reader().in().model().entitlements(),
+                                unit.reader().minute())
+                        == ExtendedSupport.UNKNOWN;
     }
 
     /// Whether it has missed a window of this rollout, or an earlier one through trouble that lasts.

@@ -93,14 +93,7 @@ public record MachineConcern(
         return harm.filter(found -> !found.accepted()).or(() -> switch (unit.stage(member)) {
             case SKIPPED ->
                 Optional.of(new MachineConcern(
-                        member.name(),
-                        rollout,
-                        ConcernKind.SKIPPED,
-                        unit.isSparedAfterUndo(member)
-                                ? WaitText.SPARED_AFTER_UNDO.of()
-                                : RolloutReason.WAS_SKIPPED.of(),
-                        false,
-                        null));
+                        member.name(), rollout, ConcernKind.SKIPPED, whySkipped(unit, member), false, null));
             case SUPERSEDED ->
                 Optional.of(new MachineConcern(
                         member.name(), rollout, ConcernKind.SUPERSEDED, RolloutReason.IS_SUPERSEDED.of(), false, null));
@@ -115,5 +108,12 @@ public record MachineConcern(
             case MALFUNCTION -> ConcernKind.MALFUNCTION;
             case WEAK -> ConcernKind.SUSPECTED;
         };
+    }
+
+    private static Message whySkipped(UnitProgress unit, Member member) {
+        if (unit.isOutOfSupport(member)) {
+            return RolloutReason.IS_OUT_OF_SUPPORT.of();
+        }
+        return unit.isSparedAfterUndo(member) ? WaitText.SPARED_AFTER_UNDO.of() : RolloutReason.WAS_SKIPPED.of();
     }
 }

@@ -160,8 +160,9 @@ public record RolloutActions(Rollout rollout, RolloutProgress progress, FleetPla
         RolloutState state = rollout.state();
         boolean needsOwnDecision =
                 !state.undoes() && !(state instanceof RolloutState.Stopped) && !rollout.failedHealthCheck();
-        if (!state.ended() || hasUnhealthy()) {
-            boolean awaited = hasUnhealthy() || waitsFor(WaitCode.PILOT_MISSING) || waitsForOwnPeer();
+        boolean hasHarmed = hasUnhealthy() || !rollout.clearance().harmed().isEmpty();
+        if (!state.ended() || hasHarmed) {
+            boolean awaited = hasHarmed || waitsFor(WaitCode.PILOT_MISSING) || waitsForOwnPeer();
             found.add(action(ActionKind.ACCEPT).deciding(needsOwnDecision && awaited));
         }
         if (needsOwnDecision) {

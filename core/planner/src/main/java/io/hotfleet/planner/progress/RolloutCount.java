@@ -51,6 +51,7 @@ public final class RolloutCount {
     private final BitSet trying = new BitSet();
     private final BitSet suspected = new BitSet();
     private final BitSet startingGuests = new BitSet();
+    private final BitSet failingChecks = new BitSet();
     private final BitSet unusual = new BitSet();
     private final TraitCount traits = new TraitCount();
     private final Map<Ring, Ring> shared = new HashMap<>();
@@ -145,6 +146,7 @@ public final class RolloutCount {
             suspected.set(state.unit(), isHeld || unit.hidesSuspicion());
             owing.set(state.unit(), unit.owesOthers());
             startingGuests.set(state.unit(), unit.awaitsGuestsOfTrial());
+            failingChecks.set(state.unit(), unit.failsCheck());
             batches.put(unit, before, now);
         }
         batches.putHotpatches(unit, now);
@@ -258,6 +260,7 @@ public final class RolloutCount {
             installTimes.remove(unit, before.ring());
             tallies[unit] = null;
             startingGuests.clear(unit);
+            failingChecks.clear(unit);
             noteSuspects(unit, List.of());
         }
     }
@@ -269,6 +272,11 @@ public final class RolloutCount {
     /// Whether it is still unknown if the virtual machines start on a host that tries the update for later rings.
     public boolean awaitsGuests() {
         return !startingGuests.isEmpty();
+    }
+
+    /// Whether a machine fails a check after the update. That becomes evidence only once it has lasted.
+    public boolean hasFailingCheck() {
+        return !failingChecks.isEmpty();
     }
 
     public TraitCount traits() {

@@ -159,7 +159,7 @@ public final class ServerStates {
             return ServerStatus.of(ServerState.WAITING, activity, StatusText.AWAITS_RESULT.of());
         }
         if (exposure == null) {
-            return ServerStatus.of(ServerState.WAITING, StatusCause.LATER_UPDATE, WaitText.THIS_MONTH_WITHHELD.of());
+            return ServerStatus.of(ServerState.WAITING, StatusCause.LATER_UPDATE, reader.whyWithheld(unit, member));
         }
 
         FirstCause cause = causes.of(unit, member, exposure).orElse(null);

@@ -57,13 +57,19 @@ public record Shortfall(String code, Message reason, boolean settled) {
                 switch (unit.stage(member)) {
                     case DONE -> null;
                     case PENDING, FAILED -> pending(unit, unfinished);
-                    case SKIPPED -> new Shortfall("SKIPPED", WaitText.SKIPPED_IN_ROLLOUT.of(offer.rollout()), true);
+                    case SKIPPED ->
+                        unit.isOutOfSupport(member)
+                                ? new Shortfall(WaitCode.NOT_OFFERED.name(), WaitText.OUT_OF_SUPPORT.of(), true)
+                                : new Shortfall("SKIPPED", WaitText.SKIPPED_IN_ROLLOUT.of(offer.rollout()), true);
                     case GIVEN_UP -> new Shortfall("GIVEN_UP", WaitText.GIVEN_UP.of(), true);
                     case SUPERSEDED ->
                         new Shortfall(WaitCode.SUPERSEDED.name(), WaitText.ONLY_LATER_OFFERED.of(), true);
                     case NOT_OFFERED ->
                         offer instanceof Offer.Regular && unit.covers(member)
-                                ? new Shortfall(WaitCode.NOT_OFFERED.name(), WaitText.THIS_MONTH_WITHHELD.of(), true)
+                                ? new Shortfall(
+                                        WaitCode.NOT_OFFERED.name(),
+                                        unit.reader().whyWithheld(unit.facts(), member),
+                                        true)
                                 : null;
                 };
         if (why == null || !why.code().equals(EARLIER_MACHINES)) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - Updates are cumulative, so a fault usually persists. An earlier update's findings count until they lapse. Its
 ///   [HarmRecord] and its block count until the harmed machines have soaked a later update, which they get before
-///   their rings. Without such machines, they count until a resume.
+///   their rings. Without such machines, or once one of them is retired, they count until a resume.
 /// - Under the automatic gate, whatever counts against another product's update of the same month counts too. So
 ///   does its undo.
 /// - An update is also suspected for its own harm, once a harmed machine has been retired.
@@ -166,7 +166,7 @@ public record Suspicions(LiveView in, Collection<Rollout> all) {
         } else if (other.harm() != null) {
             causes.add(new Cause(other, id(other, "harm"), other.harm().what()));
         }
-        if (!other.state().ended()) {
+        if (!other.state().ended() || other.clearance().unproven()) {
             inherited(other.key().product(), other.appeared())
                     .forEach(cause -> causes.add(new Cause(cause.source, cause.id, cause.what)));
         }
@@ -187,13 +187,14 @@ public record Suspicions(LiveView in, Collection<Rollout> all) {
                 causes.addAll(findings(source));
             }
             HarmRecord harm = source.harm();
-            if (harm != null && harm.isCured(in.topology(), appeared)) {
+            if (harm != null && harm.isCured(appeared)) {
                 continue;
             }
             List<Integer> trials = harm == null ? List.of() : harm.uncured(in.topology(), appeared);
             // After a finished rollout, all machines are affected, and none will be held.
-            boolean needsDecision =
-                    trials.isEmpty() && !(source.state() instanceof RolloutState.Finished && harm == null);
+            boolean needsDecision = harm == null
+                    ? !(source.state() instanceof RolloutState.Finished)
+                    : trials.isEmpty() || harm.lacksRetiredMachine(in.topology(), appeared);
             if (harm != null) {
                 causes.add(
                         new Cause(source, id(source, "harm"), harm.what(), source.appeared(), needsDecision, trials));

@@ -64,6 +64,9 @@ public final class TraitCount {
         ABSENT,
         /// One that is not waited for, because of an operator's decision.
         WAIVED,
+        /// A pilot that skips the update, because of a known issue or its end of servicing. Another machine stands in
+        /// if one can, and otherwise nobody waits.
+        UNFIT,
         /// An untroubled machine beyond the pilots that lacks the update.
         SPARE,
         /// The same with trouble of its own. It cannot stand in, but it runs, so another is not the last of its role.
@@ -244,6 +247,11 @@ public final class TraitCount {
                             : node.marks().installedAt(),
                     false);
         }
+        if (trying == Part.PILOT && skipsUpdate(unit, member, node, own, blame)) {
+            Stream<String> kbs = Objects.requireNonNull(unit.offer()).rows().stream()
+                    .map(row -> row.release().kb());
+            return new Entry(Stream.concat(member.roles().stream(), kbs).toList(), Part.UNFIT, Minutes.NEVER, false);
+        }
         UnitProgress.Stage stage = situation == null ? unit.stage(member) : UnitProgress.Stage.PENDING;
         if (stage == UnitProgress.Stage.SUPERSEDED && trying != Part.OTHER && getsSuccessor(unit, member, node)) {
             stage = UnitProgress.Stage.PENDING;
@@ -255,6 +263,20 @@ public final class TraitCount {
             part = Part.RESERVE;
         }
         return new Entry(own, part, Minutes.NEVER, false);
+    }
+
+    private static boolean skipsUpdate(UnitProgress unit, Member member, Node node, List<String> traits, Blame blame) {
+        UnitReader reader = unit.reader();
+        if (!(unit.offer() instanceof Offer.Regular month)) {
+            return false;
+        }
+        return traits.isEmpty()
+                ? month.equals(reader.plan().monthAt(member.product(), reader.minute()))
+                        && reader.in()
+                                .selector(reader.gates())
+                                .whySkipped(node, member, reader.minute())
+                                .isPresent()
+                : blame.mayLackLicence();
     }
 
     /// Whether an unknown fact would hold the machine. Its unit shows that only once the update is open to it.

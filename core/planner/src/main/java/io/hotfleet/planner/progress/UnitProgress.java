@@ -23,6 +23,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.selection.CumulativeChoice;
+import io.hotfleet.planner.selection.ExtendedSupport;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.wait.Evidence;
 import io.hotfleet.planner.wait.Obstacle;
@@ -224,6 +225,21 @@ public record UnitProgress(
         return false;
     }
 
+    /// Whether one of its machines fails a check after the rollout's update, and no operator has decided about it.
+    boolean failsCheck() {
+        if (!facts.snapshot().hasMarks()) {
+            return false;
+        }
+        return members().stream().anyMatch(member -> {
+            Mark.Event check = marks(member).failedCheck();
+            return check != null
+                    && check.kb() != null
+                    && isOffered(check.kb())
+                    && Stream.of(Mark.Ruling.ACCEPTED, Mark.Ruling.EXCUSED, Mark.Ruling.SKIPPED)
+                            .noneMatch(ruling -> isMarked(member, ruling));
+        });
+    }
+
     /// Whether the machine's next step towards the rollout's update is a restart.
     public boolean needsRestart(Member member) {
         return offer != null
@@ -317,7 +333,21 @@ public record UnitProgress(
             // Otherwise one broken machine would leave a rollout open for every month.
             return Stage.GIVEN_UP;
         }
-        return next.isPresent() ? Stage.PENDING : Stage.NOT_OFFERED;
+        if (next.isPresent()) {
+            return Stage.PENDING;
+        }
+        // No later month reaches such a server either, so its rollouts would stay open for ever.
+        return isOutOfSupport(member) ? Stage.SKIPPED : Stage.NOT_OFFERED;
+    }
+
+    boolean isOutOfSupport(Member member) {
+        return offer != null
+                && ExtendedSupport.isNeededFor(offer)
+                && ExtendedSupport.of(
+                                facts.snapshot().node(member.number()),
+                                reader.in().selector(reader.gates()).entitlements(),
+                                reader.minute())
+                        == ExtendedSupport.NONE;
     }
 
     private boolean failsLaterRelease(Member member, Node.Failure failure) {

@@ -1,6 +1,8 @@
 package io.hotfleet.planner.progress;
 
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.decision.UnitDecider;
@@ -174,6 +176,13 @@ public record UnitReader(LiveView in, RolloutGates gates) {
                         .map(offer -> Math.min(ends, gates.lastChances().ofPilotSoak(offer, begins)))
                         .orElse(ends)
                 : ends;
+    }
+
+    /// Why the machine is offered nothing in this month.
+    Message whyWithheld(Facts unit, Member member) {
+        return in.selector(gates())
+                .whySkipped(unit.snapshot().node(member.number()), member, minute())
+                .orElseGet(WaitText.THIS_MONTH_WITHHELD::of);
     }
 
     /// When the soak of the rollout's last open ring ends; NEVER unless that ring is complete.

@@ -314,7 +314,10 @@ final class DeclaredMembers {
     /// Returns the machine as it is afterwards.
     private RegisteredMachine compareSettings(RegisteredMachine before, MachineSpec spec) {
         String name = spec.name();
-        List<String> roles = spec.roles().stream().map(MachineRole::named).toList();
+        List<String> roles = spec.roles().stream()
+                .flatMap(MachineRole::withImplied)
+                .distinct()
+                .toList();
         boolean followsRing = spec.window() != null
                 && ringWindows.own(name, spec.window()) == null
                 && !(keepsOwnWindows && Objects.equals(before.window(), membership.text(spec.window())));

@@ -4,8 +4,13 @@ import io.hotfleet.planner.action.Wakeups;
 import io.hotfleet.planner.intake.ReportApplier;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.progress.HarmedMachines;
+import io.hotfleet.planner.progress.UnitReader;
+import io.hotfleet.planner.ring.HarmedMachine;
 import io.hotfleet.planner.rollout.ActionRefused;
+import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.FleetTransaction;
+import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.MemberStore;
 import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.topology.RegisteredCluster;
@@ -32,6 +37,7 @@ public record MachineRemoval(FleetTransaction in) {
     /// @throws ActionRefused if the name differs from a machine's only in case, which would seem to have removed it
     public boolean remove(String name) {
         FleetModel model = in.model();
+        keepEvidence(model, List.of(name));
         if (remove(model, name)) {
             return true;
         }
@@ -64,6 +70,7 @@ public record MachineRemoval(FleetTransaction in) {
     /// For a fleet in memory, whose model follows its changes at once. It refuses an unknown name.
     public void removeAll(Collection<String> names) {
         Set<String> left = new LinkedHashSet<>(names);
+        keepEvidence(in.model(), left);
         while (!left.isEmpty()) {
             FleetModel model = in.model();
             for (String name : batch(model.topology(), left)) {
@@ -82,11 +89,43 @@ public record MachineRemoval(FleetTransaction in) {
         FleetModel model = in.model();
         List<String> batch = batch(model.topology(), leaving);
         requireIdle(batch);
+        keepEvidence(model, batch);
         batch.forEach(name -> remove(model, name));
         if (batch.size() == leaving.size()) {
             removeEmpty(clusters);
         }
         return Set.copyOf(batch);
+    }
+
+    private void keepEvidence(FleetModel model, Collection<String> leaving) {
+        Topology topology = model.topology();
+        List<Integer> machines = leaving.stream()
+                .flatMap(name -> topology.find(name).stream())
+                .map(Member::number)
+                .filter(machine ->
+                        topology.isClustered(machine) || topology.dependencies().hasMachine(machine))
+                .toList();
+        List<Integer> units = in.members().nodes(machines).values().stream()
+                .filter(node -> node.marks().mayConcernHealth())
+                .map(node -> topology.unitNumberOf(node.machine()))
+                .distinct()
+                .sorted()
+                .toList();
+        if (!units.isEmpty()) {
+            noteHarm(in.context(), units);
+        }
+    }
+
+    /// No round may have seen the harm yet.
+    private static void noteHarm(LiveContext state, List<Integer> units) {
+        List<Rollout> rollouts = state.state().rollouts().all().get();
+        UnitReader reader = new UnitReader(state, state.gates(rollouts));
+        for (Rollout rollout : rollouts) {
+            Map<Integer, HarmedMachine> harmed = new HarmedMachines(reader, rollout).including(units);
+            if (!harmed.equals(rollout.clearance().harmed())) {
+                state.state().rollouts().write(rollout.with(rollout.clearance().withHarmed(harmed)));
+            }
+        }
     }
 
     /// At most one machine of each unit, because the topology is read only once for all of them.

@@ -10,8 +10,10 @@ import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,6 +36,14 @@ public record RecordedMove(FleetTransaction in) {
                 guests.stream().filter(staying::contains).toList());
         List<Placement> merged = PlacementLists.merged(declared, List.of(moved));
         PlacementLists.fault(merged).ifPresent(fault -> {
+            throw new InvalidInput("/runsOn", fault);
+        });
+        Topology topology = in.model().topology();
+        Map<String, List<String>> nodes = topology.clusters()
+                .collect(Collectors.toMap(
+                        Unit::name,
+                        cluster -> cluster.members().stream().map(Member::name).toList()));
+        PlacementLists.onOwnCluster(merged, guests, nodes).ifPresent(fault -> {
             throw new InvalidInput("/runsOn", fault);
         });
         PolicyChange.apply(in, before, before.policy().with(PolicySetting.PLACEMENTS, merged));

@@ -251,7 +251,7 @@ public record Availability(RestartRules rules) {
     }
 
     /// Whether a guest may be serving. One whose agent has failed is off only if its host does not contradict that.
-    boolean isRunning(UnitSnapshot unit, int guest) {
+    public boolean isRunning(UnitSnapshot unit, int guest) {
         if (isNeverSeen(guest)) {
             return !placements().isReportedStopped(guest);
         }

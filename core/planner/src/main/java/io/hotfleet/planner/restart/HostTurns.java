@@ -19,10 +19,10 @@ import org.jspecify.annotations.NullMarked;
 /// Whose turn it is among hosts, their guests and the guests' partners.
 ///
 /// A host needs all of them to be idle at once, which might never happen in its window. They therefore yield to a host
-/// that comes earlier [RelatedMachines#BY_TURN], waits only for work that is within its expected duration, and still
+/// that comes earlier in the [TurnOrder], waits only for work that is within its expected duration, and still
 /// fits its window afterwards.
 @NullMarked
-public record HostTurns(RestartRules rules, Readiness ready, Timing timing) {
+public record HostTurns(RestartRules rules, TurnOrder order, Readiness ready, Timing timing) {
 
     @FunctionalInterface
     public interface Readiness {
@@ -66,7 +66,7 @@ public record HostTurns(RestartRules rules, Readiness ready, Timing timing) {
         for (Map.Entry<Place, Message> rival : rivals.entrySet()) {
             UnitSnapshot unit = rules.related().units().unit(rival.getKey().unit());
             Member host = unit.unit().member(rival.getKey().machine());
-            long until = PartnerTurns.comesFirst(unit, own) ? precedence(unit, host, command, minute) : minute;
+            long until = order.comesFirst(unit, own, minute) ? precedence(unit, host, command, minute) : minute;
             if (until > minute) {
                 return Optional.of(new Hold(
                         until, WaitCode.RELATED_MACHINE, WaitText.RESTARTS_FIRST.of(host.name(), rival.getValue())));

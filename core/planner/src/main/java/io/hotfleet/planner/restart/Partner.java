@@ -169,19 +169,25 @@ record Partner(
                 .filter(other ->
                         other.machine() != link.machine() && other.relation() != Relation.CONTROLLER_BESIDE_HOSTS)
                 .filter(other -> member(other).roles().contains(MachineRole.DOMAIN_CONTROLLER))
+                .filter(other -> isReadOnly(own()) || !isReadOnly(member(other)))
                 .filter(this::isOfSameDomain)
                 .anyMatch(this::isServingController);
     }
 
+    /// The machine that would go down.
+    private Member own() {
+        return units.apply(affected.via().unit()).unit().member(affected.via().machine());
+    }
+
+    private static boolean isReadOnly(Member controller) {
+        return controller.roles().contains(MachineRole.READ_ONLY_CONTROLLER);
+    }
+
     private boolean isOfSameDomain(Link third) {
-        String own = units.apply(affected.via().unit())
-                .unit()
-                .member(affected.via().machine())
-                .name();
         return rules.related()
                 .dependencies()
                 .controllerDomains()
-                .standsIn(member(third).name(), own, member(link).name());
+                .standsIn(member(third).name(), own().name(), member(link).name());
     }
 
     private boolean isServingController(Link other) {

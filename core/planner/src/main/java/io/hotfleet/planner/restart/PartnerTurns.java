@@ -12,13 +12,13 @@ import org.jspecify.annotations.NullMarked;
 
 /// Whose turn it is among related machines.
 ///
-/// A machine that waits holds nothing, so there is no deadlock. To prevent starvation, units are ordered
-/// [RelatedMachines#BY_TURN], and a unit lets a related machine of an earlier unit go first if that one is ready to
+/// A machine that waits holds nothing, so there is no deadlock. To prevent starvation, units have a
+/// [TurnOrder], and a unit lets a related machine of an earlier unit go first if that one is ready to
 /// restart and waits only for commands that are still within their expected duration. A witness host therefore gets its
 /// turn between the nodes of several busy clusters, but a host that is blocked by a failed machine delays no other
 /// cluster. In a group with limits, a member yields only if it would take the room of such a machine.
 @NullMarked
-public record PartnerTurns(RestartRules rules, HostTurns.Readiness ready) {
+public record PartnerTurns(RestartRules rules, TurnOrder order, HostTurns.Readiness ready) {
 
     /// The wait of a machine that could otherwise restart now; empty if it is its turn.
     public Optional<Hold> turn(UnitSnapshot own, Member member, long minute) {
@@ -40,7 +40,9 @@ public record PartnerTurns(RestartRules rules, HostTurns.Readiness ready) {
         int ahead = 0;
         for (Link link : rivals.size() > room ? rivals : List.<Link>of()) {
             UnitSnapshot other = rules.related().units().unit(link.unit());
-            Member first = comesFirst(other, own) ? ready.of(other, minute).orElse(null) : null;
+            Member first = order.comesFirst(other, own, minute)
+                    ? ready.of(other, minute).orElse(null)
+                    : null;
             long until = first != null && first.number() == link.machine() ? precedence(other, first, minute) : minute;
             if (first != null && until > minute && ++ahead > room) {
                 return Optional.of(new Hold(
@@ -48,12 +50,6 @@ public record PartnerTurns(RestartRules rules, HostTurns.Readiness ready) {
             }
         }
         return Optional.empty();
-    }
-
-    static boolean comesFirst(UnitSnapshot other, UnitSnapshot own) {
-        return other.state().open() == null
-                && other.state().deferrals() == 0
-                && RelatedMachines.BY_TURN.compare(other, own) < 0;
     }
 
     /// Until when others wait for a machine that is ready to restart.

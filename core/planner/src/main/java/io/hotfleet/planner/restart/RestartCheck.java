@@ -158,7 +158,8 @@ final class RestartCheck {
             return busy;
         }
         Refusal absent = firstAbsence(Affected.related(related, unit.unit(), restarting), absence -> true);
-        return absent == null ? witnessLoss(restarting) : absent;
+        Refusal found = absent == null ? witnessLoss(restarting) : absent;
+        return found == null ? witnessOfPool(machine) : found;
     }
 
     /// @param waitsForTurn whether a related machine is busy
@@ -277,7 +278,25 @@ final class RestartCheck {
     }
 
     private @Nullable Refusal resynchronisation(Affected affected) {
-        UnitSnapshot cluster = clusterOf(affected);
+        Refusal found = resynchronisation(clusterOf(affected));
+        return found == null && affected.isGuest()
+                ? witnessOfPool(affected.via().machine())
+                : found;
+    }
+
+    /// A pool of two nodes cannot spare its witness while one of them resynchronises.
+    private @Nullable Refusal witnessOfPool(int witnessHost) {
+        Refusal found = null;
+        for (int number : related.dependencies().witnessed(witnessHost)) {
+            UnitSnapshot cluster = unitOf(number);
+            if (found == null && cluster.nodes().size() == 2) {
+                found = resynchronisation(cluster);
+            }
+        }
+        return found;
+    }
+
+    private @Nullable Refusal resynchronisation(@Nullable UnitSnapshot cluster) {
         long end = cluster == null ? 0 : availability.resynchronised(cluster);
         return cluster != null && end > minute
                 ? Refusal.turn(WaitText.CLUSTER_SOAK.of(cluster.unit().name()), end, end)
@@ -321,7 +340,7 @@ final class RestartCheck {
         for (Affected group : busy == null ? limitedGroups() : List.<Affected>of()) {
             busy = busy == null ? busyIn(group) : busy;
         }
-        return busy;
+        return busy == null ? witnessOfPool(machine) : busy;
     }
 
     private @Nullable Refusal busyLinkedPartner() {

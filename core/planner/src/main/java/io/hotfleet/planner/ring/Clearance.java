@@ -29,13 +29,15 @@ import org.jspecify.annotations.Nullable;
 /// @param dismissed the stand-ins that have dropped out and returned to their rings. None is appointed again, because
 ///     its trouble may show only while it goes ahead
 /// @param review the next minute in which time alone changes it; or NEVER
-/// @param unproven whether skips have finished the rollout while it was suspected, or before it had passed the pilots
+/// @param unproven whether it has finished although a suspicion awaits a decision, or through skips while it was
+///     suspected or before it had passed the pilots
 /// @param heldTrials by role, the machine that later rings have passed although nobody had tried that role
 /// @param triedRoles the roles that no longer wait for such a machine, with the installation that has soaked instead.
 ///     They stay tried if that other machine loses the update or is retired
 /// @param shortSoak null unless machines wait for the default pilots
 /// @param keepsOneRing whether the rollout began before its fleet had the default rings, so that nobody waits for
 ///     pilots
+/// @param harmed by number, the machines whose harm keeps the update from their partners
 @NullMarked
 public record Clearance(
         int pilotRing,
@@ -50,7 +52,8 @@ public record Clearance(
         Map<String, HeldTrial> heldTrials,
         Map<String, Long> triedRoles,
         @Nullable ShortSoak shortSoak,
-        boolean keepsOneRing) {
+        boolean keepsOneRing,
+        Map<Integer, HarmedMachine> harmed) {
     public static final Clearance NONE = new Clearance(
             -1,
             Map.of(),
@@ -64,7 +67,8 @@ public record Clearance(
             Map.of(),
             Map.of(),
             null,
-            false);
+            false,
+            Map.of());
 
     /// The names are stored.
     public enum Awaited {
@@ -129,20 +133,29 @@ public record Clearance(
     }
 
     public Clearance withoutSuspicion() {
+        return with(null, harmed);
+    }
+
+    public Clearance withHarmed(Map<Integer, HarmedMachine> now) {
+        return with(suspicion, now);
+    }
+
+    private Clearance with(@Nullable Suspicion nowSuspicion, Map<Integer, HarmedMachine> nowHarmed) {
         return new Clearance(
                 pilotRing,
                 soaked,
                 awaited,
                 ahead,
                 dismissed,
-                null,
+                nowSuspicion,
                 review,
                 ringWait,
                 unproven,
                 heldTrials,
                 triedRoles,
                 shortSoak,
-                keepsOneRing);
+                keepsOneRing,
+                nowHarmed);
     }
 
     /// Whether the suspicion keeps the update from the machine.

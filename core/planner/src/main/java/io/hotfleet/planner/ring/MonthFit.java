@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
@@ -107,7 +108,7 @@ public final class MonthFit {
         List<Workload> loads = new ArrayList<>();
         int[] loadOf = new int[topology.lastUnit() + 1];
         List<Unit> pilots = new ArrayList<>();
-        Workload.of(topology).forEach((load, units) -> {
+        Workload.of(topology, fleet.policy().slotLimit()).forEach((load, units) -> {
             units.forEach(unit -> loadOf[unit] = loads.size());
             loads.add(load);
             if (fleet.policy().hasDefaultRings() && fleet.policy().isPilotRing(load.ring())) {
@@ -148,6 +149,17 @@ public final class MonthFit {
     /// The last minute in which the unit's first restart can begin without costing a machine its month; or NEVER.
     public long latestRestart(int unit) {
         return room(unit, true).latestStart;
+    }
+
+    /// By when the pilots must have the update, so that all other units can still wait for the shortest soak.
+    public long latestPilotEnd() {
+        long latest = interval.next();
+        for (int load = 0; load < known.loads.size(); load++) {
+            if (!policy.isPilotRing(known.loads.get(load).ring())) {
+                latest = Math.min(latest, forRestarts.get(load).latestStart);
+            }
+        }
+        return latest - SHORTEST_SOAK_MINUTES;
     }
 
     /// From when the unit no longer waits for the full soak of its pilots; or NEVER.
@@ -223,9 +235,12 @@ public final class MonthFit {
 
     /// Of the first turn. Each turn follows after the usual time, but begins only if it would fit at its longest.
     private long latestStart(Workload load, MaintenanceWindow window, Length length, int soak, long end) {
+        Assumptions.Span assumed =
+                Objects.requireNonNullElse(known.fleet.assumptions().storageResync(), Assumptions.STORAGE_RESYNC);
+        long resync = load.hasPool() ? Minutes.notBefore(assumed.seconds()) : 0;
         long start = end;
         for (int turn = load.turns() - 1; turn >= 0 && start >= interval.release(); turn--) {
-            long pause = turn < load.soaks() ? soak : 0;
+            long pause = turn < load.soaks() ? soak + resync : 0;
             start = lastStart(load, window, length.longest, start - pause + length.longest - length.usual);
         }
         return start;

@@ -5,6 +5,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.unit.Unit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -112,9 +113,22 @@ public interface RingGate {
         return true;
     }
 
+    /// The last minute of the month in which the unit's restart can begin without costing it, or those that wait for
+    /// it, their update.
+    ///
+    /// @param offer null unless the restart is for a Windows update
+    default long latestStart(Unit unit, @Nullable Offer offer, long minute) {
+        return minute;
+    }
+
     /// Whether the unit is in its ring by its name, role or column, and not by a share.
     default boolean isAssigned(Unit unit) {
         return false;
+    }
+
+    /// The rollouts whose update has harmed a machine that has, or had, partners.
+    default List<RolloutGates.Entry> withHarmedMachines() {
+        return List.of();
     }
 
     /// The active rollouts that are expedited for any machine, by id.

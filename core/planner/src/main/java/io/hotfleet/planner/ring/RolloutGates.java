@@ -36,6 +36,7 @@ public final class RolloutGates implements RingGate {
     private final IdentityHashMap<Offer, Optional<Offer>> apart = new IdentityHashMap<>();
 
     private final List<Entry> withShortSoak = new ArrayList<>();
+    private final List<Entry> withHarmedMachines = new ArrayList<>();
     private @Nullable MonthFit lastFit;
 
     public enum Status {
@@ -102,10 +103,18 @@ public final class RolloutGates implements RingGate {
             if (rollout.clearance().shortSoak() != null) {
                 withShortSoak.add(rollout);
             }
+            if (!rollout.clearance().harmed().isEmpty()) {
+                withHarmedMachines.add(rollout);
+            }
             if (rollout.expedite() != null && rollout.status() == Status.ACTIVE) {
                 expedited.put(rollout.id(), rollout.expedite());
             }
         }
+    }
+
+    @Override
+    public List<Entry> withHarmedMachines() {
+        return withHarmedMachines;
     }
 
     @Override
@@ -214,6 +223,21 @@ public final class RolloutGates implements RingGate {
     public boolean canAwaitOthers(int unit, long minute, long until) {
         return plan.definition().policy().otherUpdates() != null
                 || until <= fitAt(minute).latestRestart(unit);
+    }
+
+    @Override
+    public long latestStart(Unit unit, @Nullable Offer offer, long minute) {
+        MonthFit fit = fitAt(minute);
+        long own = Math.min(fit.end(), fit.latestRestart(unit.number()));
+        Policy policy = plan.definition().policy();
+        if (offer == null) {
+            return own;
+        }
+        if (policy.hasDefaultRings()) {
+            return policy.isPilotRing(unit.ring()) ? Math.min(own, fit.latestPilotEnd()) : own;
+        }
+        boolean isAwaited = unit.ring() < policy.rings().size() - 1 || policy.hasBatchesOrOrder();
+        return isAwaited ? Math.min(own, lastChances.ofRing(offer, unit.ring(), offer.appears())) : own;
     }
 
     private boolean goesAhead(Entry rollout, Member member) {

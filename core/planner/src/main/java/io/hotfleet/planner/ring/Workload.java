@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param turns how many updates follow each other in that window
 /// @param soaks how many of them begin only after `clusterSoak`
 /// @param roles the clustered roles that a node moves
+/// @param hasPool whether each node resynchronises its storage before the next begins
 /// @param after the entries of the order for which it waits, and `before` those that wait for it
 @NullMarked
 record Workload(
@@ -29,6 +32,7 @@ record Workload(
         int turns,
         int soaks,
         int roles,
+        boolean hasPool,
         Set<Integer> after,
         Set<Integer> before) {
 
@@ -42,11 +46,23 @@ record Workload(
     }
 
     /// The numbers of each workload's units. No workload comes before one for which the order makes it wait.
-    static Map<Workload, List<Integer>> of(Topology topology) {
+    ///
+    /// @param slots how many machines may be updated at once
+    static Map<Workload, List<Integer>> of(Topology topology, int slots) {
         Map<Integer, Turns> related = turnsOfRelatedUnits(topology);
+        Map<Cohort, List<Integer>> cohorts = Cohort.of(topology);
+        Map<@Nullable MaintenanceWindow, Integer> machines = new HashMap<>();
+        cohorts.forEach(
+                (cohort, units) -> machines.merge(cohort.window(), cohort.nodes() * units.size(), Integer::sum));
+        Set<Integer> pools = topology.dependencies().serviceMap().services().stream()
+                .flatMap(service -> Stream.ofNullable(service.votes()))
+                .filter(votes -> votes.quorum().mode().pool())
+                .map(Service.Votes::cluster)
+                .collect(Collectors.toSet());
         Map<Workload, List<Integer>> found = new LinkedHashMap<>();
-        Cohort.of(topology).forEach((cohort, units) -> {
-            Turns alone = new Turns(cohort.nodes(), cohort.nodes() - 1);
+        cohorts.forEach((cohort, units) -> {
+            int shifts = Math.ceilDiv(machines.getOrDefault(cohort.window(), 1), Math.max(1, slots));
+            Turns alone = new Turns(Math.max(cohort.nodes(), shifts), cohort.nodes() - 1);
             for (Integer unit : units) {
                 Turns turns = related.getOrDefault(unit, Turns.ONE).max(alone);
                 Workload load = new Workload(
@@ -55,6 +71,7 @@ record Workload(
                         turns.count,
                         turns.soaks,
                         cohort.roles(),
+                        pools.contains(unit),
                         cohort.after(),
                         cohort.before());
                 found.computeIfAbsent(load, absent -> new ArrayList<>()).add(unit);

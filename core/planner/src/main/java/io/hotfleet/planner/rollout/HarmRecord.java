@@ -33,9 +33,15 @@ public record HarmRecord(Message what, Map<Integer, Long> curedBy) {
                 .toList();
     }
 
-    public boolean isCured(Topology topology, long appeared) {
-        return curedBy.values().stream().anyMatch(cure -> cure <= appeared)
-                && uncured(topology, appeared).isEmpty();
+    /// Whether a machine has left before it could show that a release from this minute is free of the fault. The
+    /// other machines cannot show that in its place.
+    public boolean lacksRetiredMachine(Topology topology, long appeared) {
+        return curedBy.entrySet().stream()
+                .anyMatch(entry -> topology.unitNumberOf(entry.getKey()) == 0 && entry.getValue() > appeared);
+    }
+
+    public boolean isCured(long appeared) {
+        return curedBy.values().stream().allMatch(cure -> cure <= appeared);
     }
 
     /// Null if no machine is left.

@@ -2,6 +2,8 @@ package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.progress.HarmedMachines;
+import io.hotfleet.planner.progress.RolloutCount;
 import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.progress.UnitReader;
@@ -18,11 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// Stores each rollout's [Clearance], from [Suspicions], [PilotWaits], [ShortSoaks], [HeldTrials] and [ProductWaits].
-/// It wakes the units that a change affects.
+/// Stores each rollout's [Clearance], from [Suspicions], [PilotWaits], [ShortSoaks], [HeldTrials], [ProductWaits] and
+/// [HarmedMachines]. It wakes the units that a change affects.
 @NullMarked
 record Clearances(
         LiveContext in,
@@ -33,6 +39,15 @@ record Clearances(
         boolean lacksPilots) {
     /// @param nextCure see [HarmRecorder#update]
     void update(long nextCure) {
+        // The wait for another product depends on that product's suspicion, which may have been derived later.
+        if (derive(nextCure)) {
+            derive(nextCure);
+        }
+    }
+
+    /// Returns whether a suspicion has ended.
+    private boolean derive(long nextCure) {
+        boolean hasSuspicionEnded = false;
         List<Rollout> counted = new ArrayList<>(rollouts.all());
         counted.removeIf(rollout -> !counts.has(rollout));
         boolean maySuspect = new Suspicions(in, rollouts.all()).arePossible();
@@ -45,6 +60,7 @@ record Clearances(
             }
             counted.set(i, rollout.with(now));
             rollouts.write(counted.get(i));
+            hasSuspicionEnded |= before.suspicion() != null && now.suspicion() == null;
             if (!now.soaked().equals(before.soaked())) {
                 counts.recountUnhealthy(reader, counted.get(i));
             }
@@ -52,8 +68,10 @@ record Clearances(
                     || !now.ahead().isEmpty()
                     || now.shortSoak() != null
                     || rollout.state().ended();
-            if (!Objects.equals(now.ringWait(), before.ringWait())
-                    || !Objects.equals(now.shortSoak(), before.shortSoak())
+            if (!Objects.equals(now.ringWait(), before.ringWait())) {
+                wakeRings(rollout, before.ringWait(), now.ringWait());
+            }
+            if (!Objects.equals(now.shortSoak(), before.shortSoak())
                     || !now.heldTrials().equals(before.heldTrials())) {
                 new ProductUnits(in, counts, rollout).wakeAll();
             } else if (!now.awaited().equals(before.awaited())
@@ -65,10 +83,27 @@ record Clearances(
                 }
             }
             wakeChanged(before.ahead(), now.ahead());
+            if (!now.harmed().equals(before.harmed())) {
+                wakeChanged(partners(before), Set.of());
+                wakeChanged(partners(now), Set.of());
+            }
         }
+        return hasSuspicionEnded;
     }
 
-    /// Wakes the machines that begin or cease to go ahead. Related units follow, because they are decided together.
+    /// The units of earlier rings are left asleep, because the wait is derived from what they have decided.
+    private void wakeRings(Rollout rollout, Clearance.@Nullable RingWait before, Clearance.@Nullable RingWait now) {
+        IntPredicate waits = ring -> (before != null && before.ring() == ring) || (now != null && now.ring() == ring);
+        in.state()
+                .restraints()
+                .wakeUnits(
+                        counts.of(rollout)
+                                .units(tally -> waits.test(tally.ring()))
+                                .toArray(),
+                        in.minute());
+    }
+
+    /// Wakes the machines that are in only one of the sets. Related units follow, because they are decided together.
     private void wakeChanged(Set<Integer> before, Set<Integer> now) {
         int[] units = Stream.concat(before.stream(), now.stream())
                 .filter(machine -> before.contains(machine) != now.contains(machine))
@@ -93,7 +128,7 @@ record Clearances(
         Clearance.RingWait ringWait = products.of(rollout, approved);
         HeldTrials held = new HeldTrials(reader, counts, rollout, month);
         Map<String, Clearance.HeldTrial> heldTrials = over ? Map.of() : held.byRole();
-        boolean unproven = isUnproven(rollout);
+        boolean unproven = isUnproven(rollout) || hasFinishedUnderSuspicion(rollout);
         Map<String, Long> triedRoles = over ? Map.of() : held.triedRoles();
         long passes = new LateRings(reader, counts).passesAt(rollout);
         long soakEnds = reader.ringSoakEnds(rollout);
@@ -131,11 +166,39 @@ record Clearances(
                 heldTrials,
                 triedRoles,
                 shortSoak,
-                before.keepsOneRing());
+                before.keepsOneRing(),
+                new HarmedMachines(reader, rollout).among(unhealthy(rollout)));
+    }
+
+    private IntStream unhealthy(Rollout rollout) {
+        RolloutCount count = counts.of(rollout);
+        RolloutProgress.Ring total = count.progress().total();
+        return total.unhealthy() > total.accepted()
+                ? count.units(tally -> tally.unhealthy() > tally.accepted())
+                : IntStream.empty();
+    }
+
+    private static Set<Integer> partners(Clearance clearance) {
+        return clearance.harmed().values().stream()
+                .flatMap(harmed -> harmed.partners().stream())
+                .collect(Collectors.toSet());
     }
 
     private long ahead(long minute) {
         return minute > in.minute() ? minute : Minutes.NEVER;
+    }
+
+    /// A rollout that needed only its pilots finishes despite a suspicion. It does not end one that awaits a decision.
+    private boolean hasFinishedUnderSuspicion(Rollout rollout) {
+        Clearance before = rollout.clearance();
+        if (!(rollout.state() instanceof RolloutState.Finished)) {
+            return false;
+        }
+        return before.suspicion() != null
+                ? before.suspicion().needsDecision()
+                : before.unproven()
+                        && new Suspicions(in, rollouts.all())
+                                .against(rollout).stream().anyMatch(Suspicions.Cause::needsDecision);
     }
 
     /// It stays so until the skipped machines have the update or a later one.

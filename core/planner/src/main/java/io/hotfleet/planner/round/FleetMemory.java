@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class FleetMemory {
     /// Raise it when a change of the planner's rules has to be applied to units that are asleep.
-    private static final int RULES = 2;
+    private static final int RULES = 3;
 
     /// One sweep reads this many units, and the next begins after [#SWEEP_EVERY] at the earliest.
     public static final int SWEEP_UNITS = 200;

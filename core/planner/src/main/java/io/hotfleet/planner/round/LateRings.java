@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// - More than half of the late ring has had the update for that ring's soak.
 /// - The last window has opened in which the waiting ring can begin without a loss for itself or a later ring.
-/// - There is no evidence against the update, not even below the limits.
+/// - There is no evidence against the update, not even below the limits, and no machine fails a check after it.
 /// - No late machine is under a hold that keeps rings closed.
 ///
 /// [RingOpening] then checks what it checks for every ring, and [HeldTrials] keeps untried roles waiting.
@@ -40,7 +40,7 @@ record LateRings(UnitReader reader, RolloutCounts counts) {
     long passesAt(Rollout late, int lateRing, Offer waiting, int waitingRing) {
         Policy policy = reader.in().policy();
         long majority = policy.mayPassLate(lateRing) ? counts.of(late).majorityInstalled(lateRing) : Minutes.NEVER;
-        if (majority == Minutes.NEVER) {
+        if (majority == Minutes.NEVER || counts.of(late).hasFailingCheck()) {
             return Minutes.NEVER;
         }
         int soak = Expedite.shortened(

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
@@ -187,13 +188,14 @@ final class LiveDecisions {
             write();
             return new RoundResult(commands, withdrawn, List.of(), true);
         }
+        SlotBudget budget = new SlotBudget(in, units);
         for (UnitSnapshot listed : inHand()) {
             // The command of its host may have marked it meanwhile.
             UnitSnapshot unit = units.of(listed.unit());
             if (unit.state().due() <= minute
                     && !liveness.postpones(unit.unit())
                     && !unreviewed.contains(unit.unit().number())) {
-                UnitSnapshot now = unit.state().open() == null ? decide(planner, unit) : await(planner, unit);
+                UnitSnapshot now = unit.state().open() == null ? decide(planner, budget, unit) : await(planner, unit);
                 long review = MachineReview.next(
                         in, rollouts, now, holds.get(now.unit().number()));
                 units.put(review < now.state().due() ? now.due(review) : now);
@@ -208,6 +210,7 @@ final class LiveDecisions {
         wakeAgain(lostCommand);
         new MachineReview(in, rollouts, units).noteNewTrouble(holds);
         write();
+        more |= !liveness.postponesAll() && budget.wakeWaiting();
         forgetWithdrawn(swept);
         return new RoundResult(commands, withdrawn, missed(asleep), more);
     }
@@ -403,8 +406,10 @@ final class LiveDecisions {
             return Map.of();
         }
         Map<Integer, UnitState> asleep = new HashMap<>();
+        boolean hasSlotLimit = in.policy().slotLimit() < Policy.SLOTS_MAX;
         List<Integer> waiting = sleeping.stream()
-                .filter(unit -> units.of(unit).state().deferrals() > 0 || hosts().concernsUnit(unit.number()))
+                .filter(unit ->
+                        units.of(unit).state().deferrals() > 0 || hosts().concernsUnit(unit.number()) || hasSlotLimit)
                 .map(Unit::number)
                 .toList();
         Map<Integer, Obstacle> held = waiting.isEmpty()
@@ -419,7 +424,9 @@ final class LiveDecisions {
                 boolean yields = obstacle != null
                         && hosts().concernsUnit(unit.number())
                         && obstacle.message().is(WaitText.RESTARTS_FIRST);
-                if (!yields) {
+                // A free place wakes a waiting unit only at the end of the round.
+                boolean awaitsPlace = obstacle != null && obstacle.code() == WaitCode.SLOT_LIMIT;
+                if (!yields && !awaitsPlace) {
                     asleep.put(unit.number(), state);
                 }
                 units.put(units.of(unit).due(minute));
@@ -501,11 +508,11 @@ final class LiveDecisions {
         return unseen ? null : patience.fencedUntil(unit, in.topology().dependencies(), minute);
     }
 
-    private UnitSnapshot decide(UnitDecider planner, UnitSnapshot snapshot) {
+    private UnitSnapshot decide(UnitDecider planner, SlotBudget budget, UnitSnapshot snapshot) {
         UnitSnapshot now = snapshot;
         for (int i = 0; i < WorkingSet.DECISIONS_MAX && isUndecided(now.state()); i++) {
             long at = Math.max(now.state().next(), notBefore);
-            Decision decision = awaitVerdict(planner, now, at);
+            Decision decision = budget.vet(now, awaitVerdict(planner, now, at));
             UnitSnapshot after = now.after(decision, start.cursor() + commands.size() + 1);
             if (decision instanceof Decision.Act) {
                 if (at < minute
@@ -518,6 +525,7 @@ final class LiveDecisions {
                     continue;
                 }
                 commands.add(after.state().open());
+                budget.issued(after);
                 if (in.policy().installsOtherUpdates()) {
                     trials.issued(in, after.unit(), after.state().open());
                 }

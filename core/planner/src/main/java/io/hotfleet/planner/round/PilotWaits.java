@@ -33,8 +33,9 @@ import org.jspecify.annotations.NullMarked;
 /// 1. A trait has soaked once a healthy machine has had the update for the pilots' soak. For a role, a machine of any
 ///    product will do.
 /// 2. Until then its machines wait, if it has a pilot. A product without any waits for the other products' pilots.
-/// 3. If all its pilots are absent, or no unit may move to become one, the spare unit with the next window stands in.
-///    That is never the last of a role or update, nor one that a ring names or that waits in an order.
+/// 3. If all its pilots are absent or skip the update, or no unit may move to become one, the spare unit with the
+///    next window stands in. That is never the last of a role or update, nor one that a ring names or that waits in
+///    an order.
 /// 4. A stand-in waits for the pilots of its own roles, unless it takes the place of an absent one. If it drops out
 ///    too, it returns to its ring, so that it does not install together with its replacement. It is not appointed
 ///    again in that rollout, so the search ends.
@@ -107,7 +108,8 @@ record PilotWaits(
                 Map.of(),
                 Map.of(),
                 null,
-                false);
+                false,
+                Map.of());
     }
 
     /// Returns the stand-ins that it has removed from `ahead`. One that no machine can replace stays there.
@@ -137,6 +139,10 @@ record PilotWaits(
     private boolean hasSoaked(Rollout rollout, String trait, long since) {
         return rollout.clearance().soaked().containsKey(trait)
                 || (since < Minutes.NEVER && isHealthyAt(rollout, reader.pilotSoakEnds(rollout, since)));
+    }
+
+    boolean hasFailingCheck(Rollout rollout) {
+        return counts.of(rollout).hasFailingCheck();
     }
 
     /// Whether a soak has ended, and everything is known that could show harm in it.
@@ -169,7 +175,8 @@ record PilotWaits(
             Rollout rollout, String trait, Set<Integer> ahead, Map<String, Long> soaked) {
         List<Rollout> sources = unfrozenSources(rollout, trait, approved);
         if (has(sources, trait, Part.PILOT)) {
-            int standIns = has(sources, trait, Part.STAND_IN) ? count(sources, trait, Part.STAND_IN) : 0;
+            // A wait for the pilots would hide the trouble of a stand-in that has lapsed, so that it seemed to be back.
+            int standIns = count(sources, trait, Part.STAND_IN) + count(sources, trait, Part.LAPSED);
             boolean replaceAbsent = standIns > 0 && standIns <= count(sources, trait, Part.ABSENT);
             return Optional.of(replaceAbsent ? Clearance.Awaited.STAND_IN : Clearance.Awaited.PILOT);
         }
@@ -181,7 +188,7 @@ record PilotWaits(
                 return Optional.of(Clearance.Awaited.PILOT);
             }
             boolean wantsPilot = reader.in().policy().perRoleRing() >= 0 || reader.isUpdate(rollout, trait);
-            if (!lacksPilots || !wantsPilot || suspected) {
+            if (!(lacksPilots || has(sources, trait, Part.UNFIT)) || !wantsPilot || suspected) {
                 return Optional.empty();
             }
         }

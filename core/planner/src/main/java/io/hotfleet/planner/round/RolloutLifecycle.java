@@ -228,6 +228,10 @@ final class RolloutLifecycle {
         Rollout now;
         if (before.state().halted() && progress.outstanding() > 0) {
             now = ringed.waitingFor(ringed.failedHealthCheck() ? ringed.waiting() : null);
+        } else if (isUntriedAfterUndo(before, progress)) {
+            now = before.isCurrent(in.plan(), minute)
+                    ? ringed
+                    : ringed.with(before.state().abort(), minute);
         } else {
             now = count.judged(reader, ringed);
         }
@@ -250,6 +254,14 @@ final class RolloutLifecycle {
             }
         }
         save(before, now, progress);
+    }
+
+    /// A paused cumulative update of an undone month that no machine has. It must not finish when nobody needs it,
+    /// because a finished rollout is open to every machine that needs it later.
+    private boolean isUntriedAfterUndo(Rollout rollout, RolloutProgress progress) {
+        return rollout.state() instanceof RolloutState.Paused
+                && progress.total().done() == 0
+                && rollout.offer(in.plan()).filter(Offer::isApart).isPresent();
     }
 
     /// Machines can still get an aborted baseline, or an undone and unblocked one, when they catch up for a later

@@ -53,7 +53,7 @@ final class ShortSoaks {
     private boolean isTried(Rollout rollout, String trait) {
         for (PilotWaits.Trial trial : pilots.trials(rollout, trait)) {
             long ends = trial.since() + MonthFit.SHORTEST_SOAK_MINUTES;
-            if (pilots.isHealthyAt(trial.rollout(), ends)) {
+            if (pilots.isHealthyAt(trial.rollout(), ends) && !pilots.hasFailingCheck(trial.rollout())) {
                 return true;
             }
             review = ends > reader.minute() ? Math.min(review, ends) : review;

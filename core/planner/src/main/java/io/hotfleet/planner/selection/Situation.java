@@ -25,7 +25,8 @@ public record Situation(
         boolean certain,
         String product,
         Set<String> roles,
-        @Nullable UpdateSource source) {
+        @Nullable UpdateSource source,
+        ExtendedSupport support) {
     /// Null if the machine has to be judged by itself.
     public static @Nullable Situation of(Node node, Member member, Entitlements entitlements, long minute) {
         Entitlement entitlement = entitlements.latest(node.machine(), minute);
@@ -45,7 +46,8 @@ public record Situation(
                 entitlement != null && !entitlement.unknown(),
                 member.product(),
                 member.roles(),
-                member.source());
+                member.source(),
+                ExtendedSupport.of(node, entitlements, minute));
     }
 
     /// Written out, because the generated methods are slow until the optimising compiler has reached them.
@@ -58,7 +60,8 @@ public record Situation(
                 && certain == that.certain
                 && product.equals(that.product)
                 && Objects.equals(roles, that.roles)
-                && source == that.source;
+                && source == that.source
+                && support == that.support;
     }
 
     @Override

@@ -1,8 +1,12 @@
 package io.hotfleet.planner.selection;
 
+import io.hotfleet.domain.catalog.EndOfServicing;
+import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.domain.catalog.UpdateSource;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.MonthlyUpdate;
 import io.hotfleet.domain.track.MonthlyUpdate.Baseline;
@@ -148,7 +152,7 @@ public record UpdateSelector(
 
     private boolean isEligibilityUnknown(Node node, long minute) {
         Entitlement entitlement = entitlements.latest(node.machine(), minute);
-        return entitlement != null && entitlement.unknown();
+        return entitlement != null && entitlement.unknown() && entitlement.until() > minute;
     }
 
     /// When something of the product next appears, or opens for the ring; NEVER if that is not known.
@@ -192,7 +196,7 @@ public record UpdateSelector(
                 SelectedUpdate selected = of(offer, query);
                 if (selected != null
                         && (!selected.restart() || mayRestart(part, selected.row(), query))
-                        && !held(selected.row(), query)
+                        && !held(selected.row(), selected.reason() == Due.CATCH_UP, query)
                         && selected.row().release().isFoundBy(query.source())
                         && selected.row().appears() <= query.minute()
                         && (query.hasChosen(offer) || newer(selected.row(), query))) {
@@ -215,7 +219,8 @@ public record UpdateSelector(
             if (offers.get(i) instanceof OutOfBand offer
                     && follows(offer.row(), query.installed())
                     && (visible(offer, query) || restores(offer, query) || precedesRestarts(offer, query))
-                    && !held(offer.row(), query)
+                    && !held(offer.row(), false, query)
+                    && (plan.isForAll(offer.row().release()) || isNeededFix(offer, query))
                     && offer.row().release().isFoundBy(query.source())
                     && suits(offer, query)
                     && ComponentPatches.prerequisite(plan, query.member(), query.node(), offer.row())
@@ -362,8 +367,8 @@ public record UpdateSelector(
         return query.node().track().takes(hotpatch.release(), plan.catalogue());
     }
 
-    private boolean held(Dated row, Query query) {
-        Member member = query.member();
+    /// @param isPrerequisite see [KnownIssueRules#against]
+    private boolean held(Dated row, boolean isPrerequisite, Query query) {
         String kb = row.release().kb();
         Marks marks = query.node().marks();
         if (blocks.has(kb)
@@ -372,10 +377,59 @@ public record UpdateSelector(
                 || marks.isSuperseded(kb, query.minute())) {
             return true;
         }
-        return plan.definition().policy().holdsKnownIssues()
-                && plan.catalogue()
-                        .knownIssues(member.product(), row.release().kb())
-                        .anyMatch(issue -> issue.concerns(member.roles()));
+        boolean isOutOfSupport = EndOfServicing.isExtended(row.release())
+                && ExtendedSupport.of(query.node(), entitlements, query.minute()) == ExtendedSupport.NONE;
+        return isOutOfSupport
+                || issueRules(query).against(row.release(), isPrerequisite).isPresent();
+    }
+
+    private KnownIssueRules issueRules(Query query) {
+        boolean takesHotpatches =
+                query.gates().isEmpty() && plan.definition().strategy().hotpatches();
+        return new KnownIssueRules(plan, query.member(), takesHotpatches, query.minute());
+    }
+
+    /// A machine that still lacks a sound update of the faulty release's month, such as its hotpatch, gets that one.
+    private boolean isNeededFix(OutOfBand fix, Query query) {
+        Offer month = plan.monthAt(query.member().product(), fix.appears());
+        SelectedUpdate own = month instanceof Regular regular ? of(regular, query) : null;
+        boolean lacksSoundUpdate = own != null
+                && newer(own.row(), query)
+                && plan.issuesOf(month.product(), own.kb()).stream()
+                        .noneMatch(issue -> issue.fixedBy().contains(fix.ownKb()));
+        return !lacksSoundUpdate && issueRules(query).needs(fix.row().release(), query.node());
+    }
+
+    /// The machine's support, if this month's update needs Extended Security Updates; empty if it does not.
+    public Optional<ExtendedSupport> extendedSupport(Node node, Member member, long minute) {
+        return Optional.ofNullable(plan.monthAt(member.product(), minute))
+                .filter(ExtendedSupport::isNeededFor)
+                .map(month -> ExtendedSupport.of(node, entitlements, minute));
+    }
+
+    /// Why the machine skips this month although an update exists for it: its end of servicing, or a known issue.
+    public Optional<Message> whySkipped(Node node, Member member, long minute) {
+        return extendedSupport(node, member, minute)
+                .filter(ExtendedSupport.NONE::equals)
+                .map(none -> WaitText.OUT_OF_SUPPORT.of())
+                .or(() -> awaitedFix(node, member, minute)
+                        .map(issue -> WaitText.KNOWN_ISSUE_HELD.of(issue.kb(), Message.english(issue.symptom()))));
+    }
+
+    /// The issue whose fix the machine waits for, without any update for this month; empty if there is none.
+    public Optional<KnownIssue> awaitedFix(Node node, Member member, long minute) {
+        if (!(plan.monthAt(member.product(), minute) instanceof Regular month)) {
+            return Optional.empty();
+        }
+        Query query =
+                new Query(node, member, 0, minute, plan.row(member.product(), node.kb()), gates(node, minute), null);
+        SelectedUpdate own = of(month, query);
+        return Optional.ofNullable(own)
+                .filter(update -> newer(update.row(), query))
+                .flatMap(update -> issueRules(query).against(update.row().release(), update.reason() == Due.CATCH_UP))
+                .filter(issue -> new UpdateSelector(plan, entitlements, RingGate.ALL)
+                                .outOfBand(plan.offers(member.product()), query)
+                        == null);
     }
 
     /// The cumulative strategy has nothing to wait for.

@@ -19,6 +19,8 @@ public record AgentAnswer(
     public static final AgentAnswer BUSY = deferred("another installation is running", ReportCode.INSTALLER_BUSY);
     public static final AgentAnswer HALTED = deferred("a block, hold or freeze has stopped the command", null);
     public static final AgentAnswer WITHDRAWN = deferred("the command was withdrawn", ReportCode.WITHDRAWN);
+    public static final AgentAnswer WINDOW_ENDED =
+            deferred("the maintenance window ended during the installation", ReportCode.WINDOW_ENDED);
     public static final AgentAnswer INTERRUPTED = deferred("the machine went down during the installation", null);
 
     /// The longest state that a report may have.

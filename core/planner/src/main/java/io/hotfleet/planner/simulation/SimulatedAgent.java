@@ -31,6 +31,9 @@ public final class SimulatedAgent {
     private @Nullable AgentJob job;
     private boolean hasChanged;
 
+    /// The update that is installed, but whose restart had to wait for the next window.
+    private @Nullable String awaitsRestart;
+
     SimulatedAgent(SimulatedSite site, int number) {
         this.site = site;
         this.number = number;
@@ -121,7 +124,8 @@ public final class SimulatedAgent {
     }
 
     private void begin(@Nullable Command command, UpdateWork work, long start) {
-        UpdateCycle cycle = machine().slowed(site.durations.of(machine().name(), work));
+        UpdateCycle whole = machine().slowed(site.durations.of(machine().name(), work));
+        UpdateCycle cycle = work.kb() != null && work.kb().equals(awaitsRestart) ? whole.withoutInstallation() : whole;
         AgentJob begun = new AgentJob(command, work, cycle, start, Math.max(now() + 1, cycle.endMinute(start)));
         job = begun;
         hasChanged = false;
@@ -155,6 +159,9 @@ public final class SimulatedAgent {
         }
         Optional<AgentAnswer> refusal = lastRefusal(checked).or(() -> site.conditions.lastObstacle(machine(), checked));
         if (refusal.isPresent()) {
+            if (refusal.get().equals(AgentAnswer.WINDOW_ENDED)) {
+                awaitsRestart = checked.work().kb();
+            }
             abandon(refusal.get());
             machine().link().update();
         } else {
@@ -184,6 +191,7 @@ public final class SimulatedAgent {
             return;
         }
         hasChanged = true;
+        awaitsRestart = null;
         site.conditions.changed(machine(), changing);
         if (changing.work().restarts()) {
             machine().restartUntil(Downtime.Reason.UPDATE, changing.end());

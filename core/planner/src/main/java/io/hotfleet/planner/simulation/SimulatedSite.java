@@ -4,8 +4,10 @@ import io.hotfleet.planner.cluster.Outage;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
 import io.hotfleet.planner.memory.VirtualTime;
+import io.hotfleet.planner.slot.LateRestarts;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -101,12 +103,16 @@ public final class SimulatedSite {
     /// Why the engine would refuse the renewal of the machine's slot, by what it knew at the end of its last round.
     Optional<AgentAnswer> engineRefusal(Command command) {
         // Where agents report only results, no node is cut off, so the engine knows no more of a cluster than they do.
-        if (!canFail || !(reportsEverything() || topology.dependencies().hasMachine(command.machine()))) {
+        boolean mayLackPartner =
+                canFail && (reportsEverything() || topology.dependencies().hasMachine(command.machine()));
+        if (!mayLackPartner && !LateRestarts.leavesWindow(time.fleet().model(), command.machine(), time.minute())) {
             return Optional.empty();
         }
         return Optional.ofNullable(SlotGrants.refusedRestarts(time.fleet().context(), List.of(command), time.minute())
                         .get(command.id()))
-                .map(reason -> AgentAnswer.refused(reason.toString()));
+                .map(why -> why.code() == WaitCode.WINDOW_ENDED
+                        ? AgentAnswer.WINDOW_ENDED
+                        : AgentAnswer.refused(why.reason()));
     }
 
     /// Whether the machine also keeps the downtimes of its updates.

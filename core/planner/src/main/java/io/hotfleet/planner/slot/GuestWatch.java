@@ -1,5 +1,6 @@
 package io.hotfleet.planner.slot;
 
+import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.ClusterState;
 import io.hotfleet.planner.cluster.HostedMachines;
@@ -42,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 public final class GuestWatch {
     /// The silence of a host and that of its guests are not noticed in the same minute.
     private static final long ONSET_MINUTES = 10;
-
-    /// The next host cannot see the storage pool of its guests, so the pool gets this long to resynchronise.
-    private static final Duration POOL_RESYNC = Duration.ofHours(1);
 
     private final LiveContext in;
     private final NearbyUnits units;
@@ -232,7 +230,7 @@ public final class GuestWatch {
             long resync = hasPool ? in.patience().assumed().storageResyncMinutes() : 0;
             return before.entering(Phase.RETURNING, in.minute() + Math.max(resync, HostOutage.RETURN_MINUTES), 0);
         }
-        Duration resync = hasPool ? POOL_RESYNC : Duration.ZERO;
+        Duration resync = hasPool ? Duration.ofSeconds(Assumptions.STORAGE_RESYNC.seconds()) : Duration.ZERO;
         long until = in.minute()
                 + in.live().clock().minutesIn(resync)
                 + in.patience().grace();

@@ -33,7 +33,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -167,13 +166,15 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
         return List.copyOf(open.keySet());
     }
 
-    /// By id, why other machines could not do without the machines of these commands in a minute. Stores nothing.
-    public static Map<Long, Message> refusedRestarts(LiveContext in, List<Command> restarts, long minute) {
+    /// By id, why the machines of these commands may not restart in a minute: others cannot do without them, or their
+    /// window is over. Stores nothing.
+    public static Map<Long, Obstacle> refusedRestarts(LiveContext in, List<Command> restarts, long minute) {
         Map<Long, SlotCandidate> asking = new TreeMap<>();
         for (Command command : restarts) {
             int machine = command.machine();
             if (in.topology().isClustered(machine)
-                    || in.topology().dependencies().hasMachine(machine)) {
+                    || in.topology().dependencies().hasMachine(machine)
+                    || LateRestarts.leavesWindow(in.model(), machine, minute)) {
                 asking.put(
                         command.id(),
                         SlotCandidate.of(in.topology(), in.topology().machine(machine)));
@@ -184,8 +185,8 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
         }
         SlotRules rules = new SlotGrants(in, RestartSlot.AGENT, new MaintenanceWindow.Span(minute, minute), in.real())
                 .rules(List.copyOf(asking.values()));
-        Map<Long, Message> refused = new TreeMap<>();
-        asking.forEach((id, who) -> rules.restartRefusal(who, minute).ifPresent(why -> refused.put(id, why.message())));
+        Map<Long, Obstacle> refused = new TreeMap<>();
+        asking.forEach((id, who) -> rules.restartRefusal(who, minute).ifPresent(why -> refused.put(id, why)));
         return refused;
     }
 
@@ -227,7 +228,7 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
         if (installing.isPresent() && new HealthGate(in).isOverdue()) {
             return new Refused(installing.get().name(), HealthGate.OVERDUE);
         }
-        int budget = Objects.requireNonNullElse(in.policy().slotsMax(), Policy.SLOTS_MAX);
+        int budget = in.policy().slotLimit();
         int down = rules.slotsElsewhere() + granted.size();
         return down > budget
                 ? new Refused(candidates.getFirst().name(), slot(WaitText.TOO_MANY_SLOTS.of(down, budget)))

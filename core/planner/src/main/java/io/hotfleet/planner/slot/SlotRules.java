@@ -80,7 +80,7 @@ record SlotRules(
         // An open command is its own by now. Until it has its slot it has not started, and may have become obsolete.
         if (unit.filter(snapshot -> snapshot.state().open() != null).isPresent()) {
             return restraints.slot(who.unit()).isPresent()
-                    ? calledOff(unit.get())
+                    ? calledOff(unit.get()).or(() -> lateRestart(unit.get(), holder, span.start()))
                     : window(who.unit(), span)
                             .filter(unused -> !isFree(unit.get(), holder, span.start()))
                             .or(() -> new WaitReasons(planner()).objection(unit.get(), span.start()));
@@ -108,7 +108,16 @@ record SlotRules(
     }
 
     Optional<Obstacle> restartRefusal(SlotCandidate who, long minute) {
-        return Optional.ofNullable(restartRules().refusal(units.get(who.unit().number()), who.member(), minute));
+        UnitSnapshot unit = units.get(who.unit().number());
+        return Optional.ofNullable(restartRules().refusal(unit, who.member(), minute))
+                .or(() -> lateRestart(unit, RestartSlot.AGENT, minute));
+    }
+
+    /// Another holder may also renew its slot after the restart.
+    private Optional<Obstacle> lateRestart(UnitSnapshot unit, String holder, long minute) {
+        return holder.equals(RestartSlot.AGENT)
+                ? LateRestarts.refusal(known, planner(), unit, minute)
+                : Optional.empty();
     }
 
     /// Whether a block, hold or freeze stops the machine's command, although it has been started.
@@ -331,7 +340,7 @@ record SlotRules(
                         .flatMap(offer -> declined(offer, node, member).stream())
                         .findFirst())
                 .or(() -> lacksMonth && fix.isEmpty() && !next.equals(Optional.of(newest))
-                        ? withheld(newest, member).map(as(WaitCode.NOT_OFFERED))
+                        ? withheld(newest, node, member, minute).map(as(WaitCode.NOT_OFFERED))
                         : Optional.empty());
     }
 
@@ -421,16 +430,10 @@ record SlotRules(
     }
 
     /// Why our own rollout would pass the month over, where the policy is the cause.
-    private Optional<Message> withheld(Offer offer, Member member) {
-        return offer.rows().stream()
-                .flatMap(row -> known.plan()
-                        .catalogue()
-                        .knownIssues(member.product(), row.release().kb()))
-                .filter(issue -> policy().holdsKnownIssues() && issue.concerns(member.roles()))
-                .findFirst()
-                .map(issue -> WaitText.KNOWN_ISSUE_HELD.of(issue.kb(), Message.english(issue.symptom())))
-                .or(() -> Optional.of(WaitText.RESTART_FORBIDDEN.of(offer.month()))
-                        .filter(unused -> policy().holds(member.product())));
+    private Optional<Message> withheld(Offer offer, Node node, Member member, long minute) {
+        return selector(rollouts).whySkipped(node, member, minute).or(() -> Optional.of(
+                        WaitText.RESTART_FORBIDDEN.of(offer.month()))
+                .filter(unused -> policy().holds(member.product())));
     }
 
     Policy policy() {

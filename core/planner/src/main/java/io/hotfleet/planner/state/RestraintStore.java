@@ -1,6 +1,8 @@
 package io.hotfleet.planner.state;
 
+import io.hotfleet.planner.wait.WaitCode;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// What keeps the units of a live fleet waiting. To wake a unit is to make it due at a minute, unless it is due
@@ -16,6 +18,12 @@ public interface RestraintStore extends StateReader.RestraintReader {
 
     /// Wakes the units that are held or have a command.
     void wake(long minute);
+
+    /// Wakes up to `count` of the units that are held with this code, by number. Returns whether there were any.
+    boolean wakeHeld(WaitCode code, int count, long minute);
+
+    /// The units that have an open command.
+    List<Integer> commanded();
 
     void wakeAll(long minute);
 

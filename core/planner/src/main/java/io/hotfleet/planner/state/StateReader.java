@@ -56,6 +56,10 @@ public interface StateReader {
         /// silent, but are never found to be down.
         Supplier<List<Integer>> neverSeen(List<Integer> machines);
 
+        /// Those of some machines that were registered after the fleet's minute, and whose entitlements may still be on
+        /// their way.
+        List<Integer> awaitingEntitlement(Collection<Integer> machines, long minute);
+
         /// Whether any machine of the fleet has ever sent a report.
         boolean hasReports();
     }

@@ -86,7 +86,7 @@ final class Warnings {
                 .sorted()
                 .toList();
         if (!names.isEmpty()) {
-            DiagnosticCode code = plan.definition().policy().holdsKnownIssues()
+            DiagnosticCode code = plan.definition().policy().withholds(issue)
                     ? DiagnosticCode.KNOWN_ISSUE_HELD
                     : DiagnosticCode.KNOWN_ISSUE;
             add(

@@ -5,6 +5,7 @@ import io.hotfleet.domain.cluster.ControllerDomains.Domain;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.Service;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,18 +19,27 @@ import org.jspecify.annotations.NullMarked;
 /// Who takes turns depends only on groups and roles, so a domain that was read from a DNS name cannot make two
 /// controllers restart together. A group or role that spans several domains is no service, however. A service of the
 /// kind [Service.Kind#DOMAIN] replaces it for each domain, and only these can stop, or hold a host.
+///
+/// A read-only controller takes turns with the others, but cannot replace a writable one. The writable controllers of
+/// its domain are therefore a further service of that kind.
 @NullMarked
 final class ControllerServices {
     private final MachineIndex machines;
     private final List<Place> withRole;
+    private final Set<Place> readOnly;
     private final ControllerDomains domains;
     private final Set<Place> standingAlone;
 
     /// @param facts the fact `domain`, by the machine's name
     ControllerServices(
-            MachineIndex machines, List<Place> withRole, List<MachineGroup> groups, Map<String, String> facts) {
+            MachineIndex machines,
+            List<Place> withRole,
+            List<Place> readOnly,
+            List<MachineGroup> groups,
+            Map<String, String> facts) {
         this.machines = machines;
         this.withRole = withRole;
+        this.readOnly = Set.copyOf(readOnly);
         List<MachineGroup> ofControllers = groups.stream()
                 .filter(group -> group.kind() == MachineGroup.Kind.DOMAIN_CONTROLLERS)
                 .toList();
@@ -54,6 +64,10 @@ final class ControllerServices {
         return withRole;
     }
 
+    Set<Place> readOnly() {
+        return readOnly;
+    }
+
     /// The controllers that a group declares to be the only one of their domain, unless another may contradict that.
     Set<Place> standingAlone() {
         return standingAlone;
@@ -63,6 +77,17 @@ final class ControllerServices {
     ///
     /// @return those that it has removed or not added, because they span several domains
     List<Service> addTo(List<Service> services) {
+        List<Service> spanning = addAllControllers(services);
+        for (Domain domain : readOnly.isEmpty() ? List.<Domain>of() : domains.all()) {
+            List<Place> writable = new ArrayList<>(machines.findAll(domain.controllers()));
+            if (writable.removeAll(readOnly)) {
+                add(domain.writableService(), names(writable), services);
+            }
+        }
+        return spanning;
+    }
+
+    private List<Service> addAllControllers(List<Service> services) {
         Set<Place> grouped = grouped(services);
         grouped.addAll(standingAlone);
         if (withRole.size() > 1 && !grouped.containsAll(withRole)) {

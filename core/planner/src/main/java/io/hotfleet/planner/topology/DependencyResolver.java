@@ -83,7 +83,7 @@ final class DependencyResolver {
     Dependencies resolve(ServiceMap map, HostedMachines hosts, ControllerServices controllers) {
         builder.controllerDomains(controllers.domains());
         if (policy.coordinated()) {
-            builder.controllers(controllers.withRole(), controllers.standingAlone());
+            builder.controllers(controllers.withRole(), controllers.standingAlone(), controllers.readOnly());
         }
         claimants
                 .byCluster()

@@ -54,7 +54,7 @@ public record RegisteredMachine(
 
     public RegisteredMachine reporting(List<String> all) {
         String further = Registration.roles(all.stream()
-                .map(MachineRole::named)
+                .flatMap(MachineRole::withImplied)
                 .filter(role -> !roleList().contains(role))
                 .sorted()
                 .toList());

@@ -56,7 +56,7 @@ public final class Registration {
     public static String roles(List<String> roles) {
         return roles.isEmpty()
                 ? ""
-                : roles.stream().map(MachineRole::named).distinct().collect(Collectors.joining(","));
+                : roles.stream().flatMap(MachineRole::withImplied).distinct().collect(Collectors.joining(","));
     }
 
     /// Why a machine of this product cannot be registered; empty if it can.

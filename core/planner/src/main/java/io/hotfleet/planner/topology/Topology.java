@@ -118,7 +118,7 @@ public final class Topology {
             return policy.rings().stream()
                     .filter(Policy.Ring::namesMembers)
                     .flatMap(ring -> ring.roles().stream())
-                    .map(MachineRole::named)
+                    .flatMap(MachineRole::withImplied)
                     .anyMatch(role::equals);
         }
 

@@ -277,8 +277,12 @@ public final class TopologyBuilder {
 
         MachineIndex index = new MachineIndex(names, unitOf);
         DependencyResolver dependencies = new DependencyResolver(index, clusters, claims.claimants(index), policy);
-        ControllerServices controllers =
-                new ControllerServices(index, withRole(MachineRole.DOMAIN_CONTROLLER, index), groups, domains);
+        ControllerServices controllers = new ControllerServices(
+                index,
+                withRole(MachineRole.DOMAIN_CONTROLLER, index),
+                withRole(MachineRole.READ_ONLY_CONTROLLER, index),
+                groups,
+                domains);
         ServiceMap services = dependencies.services(groups, controllers, vms);
         List<Dependencies.Place> hypervisors = new ArrayList<>(withRole(MachineRole.HYPER_V, index));
         vms.hosts().map(index::place).forEach(hypervisors::add);

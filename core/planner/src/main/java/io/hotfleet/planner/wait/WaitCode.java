@@ -29,6 +29,9 @@ public enum WaitCode {
     DEFERRED(Trait.OWN_TROUBLE, Trait.FOUND_BY_ROUNDS),
     NODE_REPORT(Trait.LASTING, Trait.PASSING),
     WINDOW,
+    /// Only as the refusal of a slot.
+    WINDOW_ENDED,
+    SLOT_LIMIT(Trait.TURN, Trait.PASSING, Trait.FOUND_BY_ROUNDS),
     CLUSTER_SOAK(Trait.TURN),
     RETRY(Trait.DELIBERATE),
     EXTERNAL_INSTALLER,

@@ -75,6 +75,11 @@ public final class Scene {
         return this;
     }
 
+    public Scene warnOfKnownIssues() {
+        knownIssues = KnownIssues.WARN;
+        return this;
+    }
+
     public Scene holdKnownIssues() {
         knownIssues = KnownIssues.HOLD;
         return this;

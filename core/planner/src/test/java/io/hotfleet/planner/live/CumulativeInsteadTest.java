@@ -83,6 +83,20 @@ class CumulativeInsteadTest extends FleetStory {
     }
 
     @Test
+    void anUntriedOneStaysPausedWhileNobodyNeedsIt() {
+        undo();
+        notEligible("s-1");
+        work();
+        entitle("s-1");
+        settle(SOAK);
+
+        notEligible("s-2");
+
+        assertThat(work()).isEmpty();
+        assertThat(status(OWN_ROLLOUT)).isEqualTo("PAUSED");
+    }
+
+    @Test
     void aRolloutThatHasFinishedReturnsToItsPilots() {
         undo();
         register(null, List.of("test-old", "old"));

@@ -27,6 +27,7 @@ import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.OtherResult;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
@@ -339,6 +340,26 @@ abstract class FleetStory {
 
     void answer(Command command, Outcome outcome, String state, List<String> offered) {
         send(name(command), command.id(), command.kb(), outcome, state, null, offered);
+    }
+
+    void defer(String machine, ReportMeaning.ReportCode code) {
+        Command command = command(machine);
+        NodeReport plain = new NodeReport(
+                number(machine),
+                node(machine).seq() + 1,
+                Minutes.of(now),
+                command.id(),
+                command.kb(),
+                Outcome.DEFERRED,
+                null,
+                0,
+                0,
+                0,
+                null);
+        fleet.report(
+                plain.restated(command.id(), Outcome.DEFERRED, "not\nnow", new ReportMeaning(code, null)),
+                canUninstall);
+        settle(Duration.ZERO);
     }
 
     void report(String machine, Outcome outcome, String kb, String state) {

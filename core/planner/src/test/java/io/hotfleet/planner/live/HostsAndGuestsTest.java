@@ -1,7 +1,9 @@
 package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -24,6 +26,7 @@ import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.registry.PresentServices;
+import io.hotfleet.planner.registry.RecordedMove;
 import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.slot.SlotCandidate;
@@ -437,7 +440,17 @@ class HostsAndGuestsTest extends HostStory {
     }
 
     @Test
+    void aNodeCannotBeMovedToItsOwnCluster() {
+        createHosts();
+        cluster("db", 2);
+
+        assertThatThrownBy(() -> new RecordedMove(fleet).record(List.of("db-1"), "db"))
+                .isInstanceOf(InvalidInput.class);
+    }
+
+    @Test
     void aPlanWarnsOfGuestsThatGoDownOutsideTheirWindows() {
+        window = MaintenanceWindow.parse("thursday 10:00 6 UTC");
         createHosts();
         window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
         servers("app", 1);

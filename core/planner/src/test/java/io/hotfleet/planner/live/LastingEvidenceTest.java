@@ -59,6 +59,26 @@ class LastingEvidenceTest extends FleetStory {
     }
 
     @Test
+    void aRetiredMachinesHarmIsNotCuredByTheOthers() {
+        create(GATE, TESTED);
+        servers("test", 2);
+        servers("s", 1);
+        work();
+        crash("test-1");
+        crash("test-2");
+        settle();
+        fleet.remove(number("test-1"));
+        march();
+
+        settle(SOAK);
+
+        assertThat(work()).isEmpty();
+        assertThat(status(MARCH)).isEqualTo("HELD SUSPECTED_UPDATE");
+        steer(MARCH).resume();
+        assertThat(work()).containsExactly("s-1 " + MARCH_HOTPATCH);
+    }
+
+    @Test
     void aTrialOnTheHarmedMachinesNeedsTimeAndNoDecision() {
         tested(GATE);
         work();

@@ -8,6 +8,8 @@ import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.Urgency;
+import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.round.NextChange;
 import java.time.Duration;
@@ -226,6 +228,24 @@ class LateRingsTest extends FleetStory {
         List.of("test-old", "early-old1", "early-old2").forEach(name -> older(name, null));
         begin();
         assertThat(at(APP_NIGHT)).hasSize(continues ? 1 : 0);
+    }
+
+    @Test
+    void noRingIsPassedWhileAMachineFailsACheck() {
+        waves(3, 0, MONTHLY, AUTO, WAVES, CONTINUE);
+        work();
+        settle(SOAK);
+        finish("early-1");
+        finish("early-2");
+        settle(Duration.between(now, time("02-22T21:50")));
+        answer("early-3", Outcome.PROGRESS, ReportMeaning.UNHEALTHY + "the post-script exited with code 1");
+
+        settle(Duration.ofMinutes(20));
+
+        assertThat(open()).containsExactly("early-3 " + HOTPATCH);
+        steer(FEBRUARY).accept(List.of("early-3"));
+        settle();
+        assertThat(open()).contains("app-1 " + HOTPATCH);
     }
 
     private void waves(int early, int late, MaintenanceWindow apps, String... settings) {

@@ -8,10 +8,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
-import io.hotfleet.planner.machine.Command;
-import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
-import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.problem.Announcements;
@@ -376,26 +373,6 @@ class ProblemsTest extends FleetStory {
         Problem unseen = Problems.of(fleet.context()).getLast();
         assertThat(unseen.title()).hasToString("1001 machines have no agent yet");
         assertThat(unseen.machines()).hasSize(Problem.MACHINES_MAX);
-    }
-
-    private void defer(String machine, ReportCode code) {
-        Command open = command(machine);
-        NodeReport report = new NodeReport(
-                open.machine(),
-                node(machine).seq() + 1,
-                Minutes.of(now),
-                open.id(),
-                open.kb(),
-                Outcome.DEFERRED,
-                null,
-                0,
-                0,
-                0,
-                null,
-                null,
-                null);
-        fleet.report(report.restated(open.id(), Outcome.DEFERRED, "not\nnow", new ReportMeaning(code, null)), true);
-        settle(Duration.ZERO);
     }
 
     private void pass(int hours) {

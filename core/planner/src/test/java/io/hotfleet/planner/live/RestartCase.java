@@ -33,12 +33,14 @@ record RestartCase(Layout layout, Map<String, State> states, String asking, Stri
             PAIR                       | guest HOLDS_SLOT                 | host  | is being updated
             PAIR                       | guest STILL_INSTALLING           | host  | longer than expected
             PAIR                       | guest OVERDUE                    | host  | permitted
-            PAIR_ON_ONE_HOST           |                                  | host  | permitted
-            PAIR_ON_ONE_HOST           | partner DOWN                     | host  | permitted
+            PAIR_ON_ONE_HOST           |                                  | host  | would stop web
+            PROPOSED_ON_ONE_HOST       |                                  | host  | permitted
+            PROPOSED_ON_ONE_HOST       | partner DOWN                     | host  | permitted
             PAIR_ON_ONE_HOST           | partner DOWN                     | guest | partner is down
-            PAIR_ON_ONE_HOST           | partner RESTARTING               | host  | is being updated
+            PROPOSED_ON_ONE_HOST       | partner RESTARTING               | host  | is being updated
             SERVICE_ON_ONE_HOST        |                                  | host  | would stop web
             ALLOWED_OUTAGE             |                                  | host  | permitted
+            ALLOWED_OUTAGE             | partner DOWN                     | host  | permitted
             SERVICE_ON_THE_ONLY_HOST   |                                  | host  | permitted
             TWO_OF_THREE               | third DOWN, partner DOWN         | third | permitted
             TWO_OF_THREE               | partner HOLDS_SLOT, third DOWN   | third | partner holds a restart slot

@@ -80,9 +80,11 @@ final class SmallEstate extends HostStory {
         PAIR,
         /// The same, but both run on the guest's host, and the third machine on the other one.
         PAIR_ON_ONE_HOST,
-        /// The same with `minAvailable: 1`.
+        /// The same, but the group is only proposed.
+        PROPOSED_ON_ONE_HOST,
+        /// [#PAIR_ON_ONE_HOST] with `minAvailable: 1`.
         SERVICE_ON_ONE_HOST,
-        /// The same with `allowOutages` for the group.
+        /// [#PAIR_ON_ONE_HOST] with `allowOutages` for the group.
         ALLOWED_OUTAGE,
         /// [#SERVICE_ON_ONE_HOST] without a guest on any other host.
         SERVICE_ON_THE_ONLY_HOST;
@@ -210,12 +212,12 @@ final class SmallEstate extends HostStory {
                 limit(new LimitsBody(2, 2, null), GUEST, PARTNER, THIRD);
                 fleet.remove(number(THIRD));
             }
-            case REPORTED_GROUP, GROUP_WITHOUT_HEARTBEATS, PAIR, PAIR_ON_ONE_HOST -> {
+            case REPORTED_GROUP, GROUP_WITHOUT_HEARTBEATS, PAIR, PAIR_ON_ONE_HOST, ALLOWED_OUTAGE -> {
                 add(null, GUEST, PARTNER);
                 fleet.register(new MachineGroup("web", MachineGroup.Kind.GENERAL, List.of(GUEST, PARTNER)));
             }
-            case SERVICE_ON_ONE_HOST, ALLOWED_OUTAGE, SERVICE_ON_THE_ONLY_HOST ->
-                limit(new LimitsBody(null, 1, null), GUEST, PARTNER);
+            case SERVICE_ON_ONE_HOST, SERVICE_ON_THE_ONLY_HOST -> limit(new LimitsBody(null, 1, null), GUEST, PARTNER);
+            case PROPOSED_ON_ONE_HOST -> limit(new LimitsBody(null, null, true), GUEST, PARTNER);
             case FARM -> limit(new LimitsBody(2, null, null), GUEST, PARTNER, THIRD);
             case TWO_OF_THREE -> limit(new LimitsBody(2, 2, null), GUEST, PARTNER, THIRD);
             case PROPOSED_PAIR -> limit(new LimitsBody("50%", null, true), GUEST, PARTNER);
@@ -253,7 +255,7 @@ final class SmallEstate extends HostStory {
         Placement both = Placement.on(HOST, List.of(GUEST, PARTNER), List.of());
         return switch (layout) {
             case SERVICE_ON_THE_ONLY_HOST -> List.of(both);
-            case PAIR_ON_ONE_HOST, SERVICE_ON_ONE_HOST, ALLOWED_OUTAGE -> {
+            case PAIR_ON_ONE_HOST, PROPOSED_ON_ONE_HOST, SERVICE_ON_ONE_HOST, ALLOWED_OUTAGE -> {
                 add(null, THIRD);
                 yield List.of(both, Placement.on(OTHER_HOST, List.of(THIRD), List.of()));
             }

@@ -207,8 +207,8 @@ class UnknownFactsTest extends HostStory {
                 List.of("state=Status"),
                 List.of("ignore=Status"),
                 ColumnQuestion.Proposal.YES);
-        TableFindings found =
-                new TableFindings(Map.of(), List.of(), List.of(), List.of(question), Map.of("s-2", question.key()));
+        TableFindings found = new TableFindings(
+                Map.of(), List.of(), List.of(), List.of(question), Map.of("s-2", question.key()), List.of());
         create(policy().with(PolicySetting.TABLES, TableChoices.NONE.with(found)));
         servers("s", 2);
 

@@ -248,6 +248,7 @@ class ActionModelTest {
                         action);
             case UNDO_CUMULATIVE -> steering.undo(kb);
             case UNDO_NOW -> request(fleet, RequestAction.UNDO, List.of("*"), rollout);
+            case FINISH_RESTART -> request(fleet, RequestAction.UPDATE, machines, null);
             case RESTART_MACHINES -> request(fleet, RequestAction.RESTART, machines, null);
             case BLOCK -> fleet.block(kb, new Blocks.Block("operator", "suspected"));
             case PAUSE_MONTH -> month(fleet, action).decide(MonthAction.PAUSE);

@@ -202,6 +202,7 @@ record Agents(World world, Oracle oracle) {
         } else {
             send(machine, command, Outcome.DEFERRED, command.kb(), "not offered by the update source", null, offered);
         }
+        machine.wasOfferedHotpatch |= world.vendor.offeredTo(machine).stream().anyMatch(Update::isHotpatch);
     }
 
     void finish(Machine machine) {

@@ -7,6 +7,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -47,7 +48,7 @@ class CleanUpModelTest {
 
     /// @param exposed the pilots and the machines that had the fault when the rollout stopped
     /// @param reached the machines that have had the fault in the end
-    private record Outcome(Set<String> exposed, Set<String> reached, World world) {}
+    private record Outcome(Set<String> exposed, Set<String> reached, String stopped, World world) {}
 
     @Test
     void aCleanUpLetsTheFaultReachNoFurtherMachine() {
@@ -79,9 +80,25 @@ class CleanUpModelTest {
         Outcome with = run(seed, steps).orElseThrow();
         Set<String> allowed = new TreeSet<>(without.reached);
         allowed.addAll(without.exposed);
+        allowed.addAll(names(with.world, machine -> hasOnlyPilotedCounterpart(with, machine)));
         assertThat(with.reached)
                 .as(() -> "-Dseed=%d, %s%n%s".formatted(seed, steps, String.join("\n", with.world.lines())))
                 .isSubsetOf(allowed);
+    }
+
+    /// After the undo of a hotpatch, the month's cumulative update goes on if its own pilots show no stop error in
+    /// their soak. The fault shows late in some histories, or only as a restart.
+    private static boolean hasOnlyPilotedCounterpart(Outcome outcome, Machine machine) {
+        World world = outcome.world;
+        return machine.had.entrySet().stream()
+                .filter(had -> had.getKey().harmful)
+                .min(Map.Entry.comparingByValue())
+                .filter(first -> first.getKey().isCumulative()
+                        && first.getKey().skippedAs.equals(outcome.stopped))
+                .filter(first -> world.machines.stream()
+                        .anyMatch(pilot ->
+                                outcome.exposed.contains(pilot.name) && pilot.hadBy(first.getKey(), first.getValue())))
+                .isPresent();
     }
 
     /// Empty if no crash stops a rollout.
@@ -112,9 +129,14 @@ class CleanUpModelTest {
             steps.forEach(step -> cleanUp(simulation, step, stopped.key().id().value()));
             liveOn(simulation, dice, steps.contains(CleanUp.SKIP));
             // Suspicion spreads to the monthly updates of other products, but not to their out-of-band releases.
-            Predicate<Machine> concerned =
-                    machine -> machine.has.product.equals(stopped.key().product()) || !machine.has.isOutOfBand();
-            return Optional.of(new Outcome(exposed, names(world, concerned.and(CleanUpModelTest::hasHadFault)), world));
+            Predicate<Machine> concerned = machine -> machine.has.product.equals(
+                            stopped.key().product())
+                    || machine.had.keySet().stream().noneMatch(update -> update.harmful && update.isOutOfBand());
+            return Optional.of(new Outcome(
+                    exposed,
+                    names(world, concerned.and(CleanUpModelTest::hasHadFault)),
+                    stopped.key().id().value(),
+                    world));
         } catch (Violation e) {
             throw new AssertionError("-Dseed=%d, %s%n%s".formatted(seed, steps, String.join("\n", world.lines())), e);
         }

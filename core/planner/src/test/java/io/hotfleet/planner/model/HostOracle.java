@@ -65,6 +65,13 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
         }
         check(!machine.isHeld, "a hold stops a restart", machine);
         check(
+                machine.cluster != null
+                        || machine.job.command() == null
+                        || world.isWindowOpen()
+                        || operator.permitsOutsideWindow(machine),
+                "a stand-alone server restarts only in its window",
+                machine);
+        check(
                 !operator.isFrozen(machine) || operator.permitsDuringFreeze(machine),
                 "a freeze stops a restart",
                 machine);
@@ -235,8 +242,13 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
                             || problem.kind() == ProblemKind.STALLED
                             || problem.kind() == ProblemKind.WINDOW_MISSED
                             || problem.id().equals("NODE_REPORT"));
+            // An operator can also replace the expedite under which a machine has begun outside its window.
+            boolean isLateRestart = problem.kind() == ProblemKind.DEFERRED
+                    && world.has(Feature.WINDOW)
+                    && world.hasAny(Feature.SLOW_GUESTS, Feature.EXPEDITES);
             check(
                     problem.kind() == ProblemKind.HOST_HELD
+                            || isLateRestart
                             || isAboutSlowGuest
                             || (mayWaitForOperator && WAITS.contains(problem.kind())),
                     "a healthy month raises no alarm",

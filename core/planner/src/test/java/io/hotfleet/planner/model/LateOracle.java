@@ -89,6 +89,12 @@ final class LateOracle {
                                     one -> one.certain() && one.update().rollout.equals(rollout)),
                     "no ring is passed against evidence",
                     machine);
+            check(
+                    !world.malfunctions.failsCheck(machine)
+                            || !machine.work.update().rollout.equals(rollout)
+                            || machine.waived.covers(machine.work.update()),
+                    "no ring is passed while a machine fails a check",
+                    machine);
         }
         for (Machine machine : late) {
             boolean isAwaited = !machine.isIrregular(any) && !machine.troubled.covers(any) && machine.skipped.isEmpty();

@@ -70,6 +70,9 @@ final class Machine {
         }
     }
 
+    /// Whether its agent has reported that the update source offers it a hotpatch, which proves that it is eligible.
+    boolean wasOfferedHotpatch;
+
     final int number;
     final String name;
 

@@ -112,6 +112,10 @@ final class Malfunctions {
         revertedAgain.remove(machine);
     }
 
+    boolean failsCheck(Machine machine) {
+        return !machine.off && machine.work != null && failingSince.containsKey(machine);
+    }
+
     boolean beginsToCount(Machine machine) {
         return !machine.off && failingSince.getOrDefault(machine, Minutes.NEVER) + 60 <= world.now;
     }

@@ -239,25 +239,23 @@ record Operator(World world) {
             case RESUME -> {
                 world.resumed.add(rollout);
                 world.suspicions.decided(rollout);
+                world.retirements.decided(rollout);
                 tolerate(world.machines, rollout);
                 world.aborted.remove(rollout);
                 world.halted.remove(rollout);
                 world.monitoring.resumed(rollout);
-                // A unit that is shown as waiting for a missing machine is excused with it.
-                world.machines.stream()
-                        .filter(machine -> machine.waitedInLastRound)
-                        .flatMap(partner -> world.unit(partner).stream())
-                        .forEach(machine -> {
-                            machine.irregular.begin();
-                            machine.waived.begin();
-                        });
+                excuseUnitsOf(machine -> machine.waitedInLastRound);
                 world.machines.stream()
                         .filter(machine -> world.isMissing(machine) || !machine.evidence.isEmpty())
                         .forEach(machine -> excuse(machine, rollout));
             }
             case ACCEPT -> {
                 world.suspicions.decided(rollout);
+                world.retirements.decided(rollout);
                 tolerate(machines.isEmpty() ? world.machines : machines, rollout);
+                if (machines.isEmpty()) {
+                    excuseUnitsOf(this::mayBeUnhealthy);
+                }
                 world.machines.stream()
                         .filter(machine -> machines.isEmpty()
                                 ? mayBeUnhealthy(machine) || isMissingPilot.test(machine)
@@ -290,6 +288,17 @@ record Operator(World world) {
                     excuse(machine, rollout);
                 });
         }
+    }
+
+    /// A unit is excused as a whole, also if it only waits for a missing machine.
+    private void excuseUnitsOf(Predicate<Machine> which) {
+        world.machines.stream()
+                .filter(which)
+                .flatMap(partner -> world.unit(partner).stream())
+                .forEach(machine -> {
+                    machine.irregular.begin();
+                    machine.waived.begin();
+                });
     }
 
     /// A machine that has the update can be skipped only if it is unhealthy or lacks an other update.

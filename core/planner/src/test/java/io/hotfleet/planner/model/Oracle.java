@@ -201,7 +201,11 @@ final class Oracle {
                 machine.has,
                 update);
         if (update.isHotpatch()) {
-            check(machine.is(Machine.Verdict.ELIGIBLE, world.now), "a hotpatch needs an entitlement", machine);
+            boolean isProved = machine.is(Machine.Verdict.UNKNOWN, world.now) && machine.wasOfferedHotpatch;
+            check(
+                    machine.is(Machine.Verdict.ELIGIBLE, world.now) || isProved,
+                    "a hotpatch needs an entitlement",
+                    machine);
         } else if (update.isCumulative()) {
             boolean missedBaseline = machine.lacks(world.vendor.newest().baseline);
             check(
@@ -321,6 +325,7 @@ final class Oracle {
     private void checkSpread(Machine machine, Update update) {
         check(!world.blocked.contains(update), "a blocked update does not spread", machine, update);
         world.monitoring.checkSpread(machine, update);
+        world.retirements.checkSpread(machine, update);
         harm.checkSpread(machine, update, states.containsKey(update.rollout));
     }
 

@@ -4,6 +4,7 @@ import static io.hotfleet.planner.model.Violation.check;
 
 import io.hotfleet.planner.rollout.Rollout;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,9 @@ final class PilotOracle {
     private final RingOracle rings;
     private final Map<String, Set<Integer>> ahead = new HashMap<>();
 
+    /// The machines that have been missing in the middle of an installation, which counts as harm after an undo.
+    private final Set<Machine> lost = new HashSet<>();
+
     PilotOracle(World world, RingOracle rings) {
         this.world = world;
         this.rings = rings;
@@ -26,11 +30,15 @@ final class PilotOracle {
         Set<Integer> now = rollout.clearance().ahead();
         Set<Integer> before = ahead.put(rollout.key().id().value(), now);
         for (Machine machine : world.machines) {
+            if (machine.off && machine.work != null && rollout.state().undoes()) {
+                lost.add(machine);
+            }
             if (now.contains(machine.number) && (before == null || !before.contains(machine.number))) {
                 world.log(" ", machine, "goes ahead in", rollout.key().id());
                 check(
                         !machine.evidence.isEmpty()
                                 || machine.work != null
+                                || lost.contains(machine)
                                 || (mayStandIn(machine, rollout)
                                         && rollout.clearance().suspicion() == null),
                         "only harmed machines and stand-ins go ahead",

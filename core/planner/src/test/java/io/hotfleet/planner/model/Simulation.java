@@ -204,8 +204,10 @@ final class Simulation {
         List<Command> after = round();
         for (Command command : after) {
             Machine machine = world.machine(command.machine());
-            boolean pauses =
-                    world.unit(machine).stream().anyMatch(node -> node.lastDeferral + DEFERRAL_MINUTES_MAX > world.now);
+            // A wake ends the pause after a deferral, and others may have waited for that pilot.
+            boolean pauses = world.machines.stream()
+                    .filter(other -> world.isPilot(other) || world.unit(machine).contains(other))
+                    .anyMatch(other -> other.lastDeferral + DEFERRAL_MINUTES_MAX > world.now);
             Violation.check(before.contains(command) || pauses, "nothing sleeps with work to do", machine);
         }
     }

@@ -250,7 +250,9 @@ final class VirtualEstate {
     }
 
     boolean mayStop(Redundancy service, Server machine) {
-        return (service.kind() == Kind.GROUP && !service.limits().hasMinimum())
+        return (service.kind() == Kind.GROUP
+                        && service.limits().isProposed()
+                        && !service.limits().hasMinimum())
                 || (service.kind() == Kind.CONTROLLERS && allowedOutages.contains(CONTROLLERS))
                 || allowedOutages.contains(service.name())
                 || downWith(machine).containsAll(hosts);

@@ -78,7 +78,12 @@ class UpdateSelectorTest {
     static Stream<Arguments> knownIssues() {
         String september = "2025-09-10T00:00:00Z";
         return Stream.of(
-                argumentSet("warned of", new Scene().has("KB5062553").role("hyper-v"), september, "KB5065474 HOTPATCH"),
+                argumentSet(
+                        "warned of",
+                        new Scene().has("KB5062553").role("hyper-v").warnOfKnownIssues(),
+                        september,
+                        "KB5065474 HOTPATCH"),
+                argumentSet("skipped by default", new Scene().has("KB5064010").role("hyper-v"), september, NOTHING),
                 argumentSet(
                         "held where it concerns",
                         new Scene().has("KB5064010").role("hyper-v").holdKnownIssues(),

@@ -1,7 +1,5 @@
 package io.hotfleet.rehearsal.scenario;
 
-import io.hotfleet.domain.diagnostic.Diagnostic;
-import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.ScenarioFigure;
@@ -10,14 +8,12 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ScenarioText;
 import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.inventory.Cluster;
 import io.hotfleet.planner.ahead.MissingUpdate;
 import io.hotfleet.planner.cluster.Outage;
 import io.hotfleet.rehearsal.scenario.ScenarioOutages.ServiceOutage;
 import io.hotfleet.rehearsal.scenario.ScenarioTerms.Member;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.scenario.ScenarioVerdict.Finding;
-import io.hotfleet.report.wording.Language;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -120,7 +116,7 @@ public final class ScenarioJudge {
         return new Judgement(
                 figures,
                 failures,
-                Stream.of(otherOutages(named), poolNotes().stream(), failoverNote())
+                Stream.of(otherOutages(named), failoverNote())
                         .flatMap(notes -> notes)
                         .toList(),
                 terms.clusters().stream().map(outages::timeline).toList());
@@ -159,24 +155,6 @@ public final class ScenarioJudge {
                                 || log(machine.name()).periods().stream()
                                         .anyMatch(period -> faulty.kb().equals(period.kb())))
                 && (candidates.isEmpty() || harmed().isEmpty());
-    }
-
-    /// Without `storageResync`, the figures of a pool in which a node had an outage may be too low.
-    private List<Finding> poolNotes() {
-        if (terms.layouts().stream().anyMatch(layout -> layout.resyncMinutes() > 0)) {
-            return List.of();
-        }
-        return terms.clusters().stream()
-                .filter(Cluster::storageSpacesDirect)
-                .filter(cluster -> cluster.nodes().stream()
-                        .map(this::log)
-                        .anyMatch(log -> log.downtimes().size() > log.ordered().size()))
-                .map(cluster -> {
-                    Diagnostic warning = Diagnostic.of(DiagnosticCode.STORAGE_RESYNC_NOT_ASSUMED, cluster.name());
-                    Message text = CommonText.BILINGUAL.of(warning.message(), Language.DE.message(warning));
-                    return Finding.of(null, null, cluster.nodes(), text);
-                })
-                .toList();
     }
 
     private Stream<Finding> failoverNote() {

@@ -134,7 +134,7 @@ public record FleetSetup(
     /// @param check empty if the fleet is too large to be planned
     private record Written(Draft draft, String text, Fleet fleet, Optional<ScheduleCheck> check) {
         List<Diagnostic> alerts() {
-            return check.map(ScheduleCheck::alerts).orElse(List.of());
+            return check.map(ScheduleCheck::warnings).orElse(List.of());
         }
 
         List<PatchNight> nights() {

@@ -30,6 +30,8 @@ final class LongerWindows {
     private static final int MORE_MINUTES_MAX = 12 * 60;
     private static final int STEP_MINUTES = 15;
     private static final int SECONDS_A_MINUTE = 60;
+    private static final int GAP_MINUTES_MAX = 6 * 60;
+    private static final int MONTH_MINUTES = 35 * 24 * 60;
     private static final long TOO_MUCH = Long.MAX_VALUE;
 
     private LongerWindows() {}
@@ -67,17 +69,30 @@ final class LongerWindows {
                     .ifPresent(minutes -> needed.merge(before.window(), minutes, Math::max)));
         }
         List<Message> notes = new ArrayList<>();
-        needed.forEach((window, minutes) -> notes.add(note(window, minutes)));
+        needed.forEach((window, minutes) ->
+                notes.add(note(window, minutes, check.months().getFirst().release())));
         return notes;
     }
 
-    private static Message note(MaintenanceWindow window, long minutes) {
+    private static Message note(MaintenanceWindow window, long minutes, long release) {
         Message words = Window.of(window).words();
         if (minutes == TOO_MUCH) {
             return SetupText.LONGER_WINDOW_FAILS.of(words, Duration.ofMinutes(MORE_MINUTES_MAX));
         }
-        long steps = Math.max(1, Math.ceilDiv(minutes, STEP_MINUTES));
-        return SetupText.LONGER_WINDOW_HELPS.of(words, Duration.ofMinutes(steps * STEP_MINUTES));
+        long more = Math.max(1, Math.ceilDiv(minutes, STEP_MINUTES)) * STEP_MINUTES;
+        return closesGap(window, more, release)
+                ? SetupText.LONGER_WINDOW_CLOSES_GAP.of(words)
+                : SetupText.LONGER_WINDOW_HELPS.of(words, Duration.ofMinutes(more));
+    }
+
+    /// A pause between two parts of one night is deliberate, for example for a backup.
+    private static boolean closesGap(MaintenanceWindow window, long more, long release) {
+        for (Span span = window.at(release); span.start() < release + MONTH_MINUTES; span = window.at(span.end())) {
+            if (window.at(span.end()).start() - span.end() <= Math.max(more, GAP_MINUTES_MAX)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Span wanted(Visit late) {

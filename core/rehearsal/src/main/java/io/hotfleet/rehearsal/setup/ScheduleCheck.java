@@ -80,12 +80,17 @@ final class ScheduleCheck {
                 .filter(cost -> !cost.servers().isEmpty());
     }
 
-    /// The warning of a policy that loses releases.
-    List<Diagnostic> alerts() {
+    /// The warnings that the set-up repeats from the first plan.
+    List<Diagnostic> warnings() {
         return month(0).stream()
                 .flatMap(first -> first.plan().diagnostics().stream())
-                .filter(Diagnostic::comesFirst)
+                .filter(one -> one.comesFirst() || one.code() == DiagnosticCode.PLAN_GUESTS_OUTSIDE_WINDOW)
                 .toList();
+    }
+
+    /// The warning of a policy that loses releases.
+    private List<Diagnostic> alerts() {
+        return warnings().stream().filter(Diagnostic::comesFirst).toList();
     }
 
     /// Whether the warning on lost releases advises a change of this window.

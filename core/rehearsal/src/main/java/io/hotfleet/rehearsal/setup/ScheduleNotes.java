@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal.setup;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
@@ -19,8 +20,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Words the result of a [ScheduleCheck]: the assurance, or who will be late, why, and what would help.
@@ -80,6 +83,7 @@ final class ScheduleNotes {
                     months.stream().filter(month -> !month.late().isEmpty()).count()));
         }
         notes.addAll(delays(late));
+        orderAsCause(late).ifPresent(notes::add);
         notes.addAll(remediesForPilots(
                 late.stream().filter(one -> lacksRemedy(one.visit())).toList()));
         notes.addAll(LongerWindows.advised(check, month -> month.late().stream()
@@ -98,6 +102,22 @@ final class ScheduleNotes {
                     SetupText.SCHEDULE_KEPT.of(Minutes.instant(months.getFirst().release())));
         }
         return notes;
+    }
+
+    /// Plans the first month with late servers again, without the order.
+    private Optional<Message> orderAsCause(List<Late> late) {
+        if (policy.orders().isEmpty() || late.isEmpty()) {
+            return Optional.empty();
+        }
+        PlannedMonth month = late.getFirst().month();
+        Set<String> delayed = month.late().stream().map(Visit::server).collect(Collectors.toCollection(TreeSet::new));
+        Fleet unordered = check.fleet().withPolicy(check.fleet().statedPolicy().with(PolicySetting.ORDER, List.of()));
+        return check.plan(unordered, month.month()).flatMap(trial -> {
+            trial.late().forEach(visit -> delayed.remove(visit.server()));
+            return delayed.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(SetupText.ORDER_COSTS_WINDOW.of(ChangeWords.names(delayed)));
+        });
     }
 
     /// `apply` and `plan` repeat the warning on lost releases, so its remedy is the only one for a window.

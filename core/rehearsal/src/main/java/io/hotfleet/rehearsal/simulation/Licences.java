@@ -51,7 +51,8 @@ public final class Licences {
                     Minutes.of(period.settled()),
                     clearance.hotpatch(),
                     clearance.gates().stream().map(Gate::of).toList(),
-                    clearance.unknown());
+                    clearance.unknown(),
+                    clearance.extendedUpdates());
         }
     }
 

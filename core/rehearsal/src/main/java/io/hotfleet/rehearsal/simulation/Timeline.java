@@ -115,17 +115,6 @@ public record Timeline(List<FleetEvent> events, List<Diagnostic> warnings) {
                     warnings.add(Diagnostic.of(DiagnosticCode.NODE_STAYS_DOWN).about(node));
                 });
         absences.forEach((machine, offline) -> addAbsences(machine, offline, period, events));
-        if (fleet.assumptions().storageResync() == null) {
-            Set<String> interrupted = events.stream()
-                    .filter(event -> event instanceof FleetEvent.Away || event instanceof FleetEvent.Install)
-                    .map(FleetEvent::machine)
-                    .collect(Collectors.toSet());
-            fleet.clusters().stream()
-                    .filter(cluster -> cluster.storageSpacesDirect()
-                            && cluster.nodes().stream().anyMatch(interrupted::contains))
-                    .forEach(cluster ->
-                            warnings.add(Diagnostic.of(DiagnosticCode.STORAGE_RESYNC_NOT_ASSUMED, cluster.name())));
-        }
         return new Timeline(events, warnings);
     }
 

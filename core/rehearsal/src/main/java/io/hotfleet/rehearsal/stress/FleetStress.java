@@ -6,7 +6,6 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.diagnostic.Diagnostic;
-import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.Severity;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
@@ -232,13 +231,8 @@ public final class FleetStress {
     }
 
     private static List<Diagnostic> warnings(Fleet files) {
-        Stream<Diagnostic> pools = files.clusters().stream()
-                .filter(cluster ->
-                        cluster.storageSpacesDirect() && files.assumptions().storageResync() == null)
-                .limit(1)
-                .map(cluster -> Diagnostic.of(DiagnosticCode.STORAGE_RESYNC_NOT_ASSUMED, cluster.name()));
         Stream<Diagnostic> soleControllers = files.controllerDomains().warning().stream();
-        return Assessment.sorted(Stream.of(soleControllers, pools, files.diagnostics().stream())
+        return Assessment.sorted(Stream.of(soleControllers, files.diagnostics().stream())
                 .flatMap(some -> some)
                 .toList());
     }

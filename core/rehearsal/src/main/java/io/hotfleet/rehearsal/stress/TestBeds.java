@@ -5,7 +5,6 @@ import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Assumptions.Span;
 import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.GroupLimits;
-import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MemberCount;
 import io.hotfleet.domain.fleet.Policy;
@@ -78,15 +77,12 @@ final class TestBeds {
         return new TestBeds(fleet.after(moves), servers, withFreezes);
     }
 
-    /// Whether the subject is a group that only repeats a cluster, or keeps machines apart as a precaution.
+    /// See [ServiceMap#isAuxiliary].
     boolean isAuxiliary(TestBed bed) {
-        if (bed.kind() != TestBed.Kind.GROUP || bed.ownGroup().limits().hasMinimum()) {
-            return false;
-        }
         ServiceMap services = model.serviceMap();
-        return GroupNames.isPrecaution(bed.name())
-                || services.servicesOf(number(bed.members().getFirst())).stream()
-                        .anyMatch(service -> service.name().equals(bed.name()) && services.onlyRepeats(service));
+        return bed.kind() == TestBed.Kind.GROUP
+                && services.servicesOf(number(bed.members().getFirst())).stream()
+                        .anyMatch(service -> service.name().equals(bed.name()) && services.isAuxiliary(service));
     }
 
     /// Without the proposed groups.
@@ -392,6 +388,7 @@ final class TestBeds {
         Set<PolicySetting<?>> omitted = Set.of(
                 PolicySetting.PLACEMENTS,
                 PolicySetting.EXCLUDE_OTHER_UPDATES,
+                PolicySetting.SLOTS_MAX,
                 PolicySetting.RING_WINDOWS,
                 PolicySetting.EXTRA_WINDOWS,
                 PolicySetting.TABLES,
@@ -400,6 +397,7 @@ final class TestBeds {
                 PolicySetting.EXPLOITED_DEADLINE);
         return Policy.of(setting -> omitted.contains(setting) ? null : setting.setIn(policy))
                 .with(PolicySetting.OUT_OF_BAND, Policy.OutOfBand.NONE)
+                .with(PolicySetting.KNOWN_ISSUES, Policy.KnownIssues.WARN)
                 .with(PolicySetting.OTHER_UPDATES, Policy.OtherUpdates.REPORT)
                 .with(PolicySetting.SCHEDULES, policy.hotpatchSchedule() == null ? null : policy.schedules())
                 .with(PolicySetting.ORDER, null)

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.SetupText;
@@ -85,7 +87,7 @@ final class CompanyYear {
     /// The updates of a rehearsal, whose durations are drawn.
     static List<Update> rehearsed(Fleet fleet) throws InterruptedException {
         Report report = new LocalRehearsal(RehearsalPlanner.prepare(
-                        fleet,
+                        despiteKnownIssues(fleet),
                         RehearsalParameters.parse("2026-01", "2026-12", "1", "", "", "true"),
                         VendorFiles.shipped(),
                         List.of()))
@@ -108,12 +110,19 @@ final class CompanyYear {
         return updates;
     }
 
+    /// A server that skips an update with a known issue has no night in that month.
+    private static Fleet despiteKnownIssues(Fleet fleet) {
+        return fleet.withPolicy(fleet.statedPolicy().with(PolicySetting.KNOWN_ISSUES, Policy.KnownIssues.WARN));
+    }
+
     private static List<Update> planned(Fleet fleet) {
         List<Update> updates = new ArrayList<>();
         for (YearMonth month : MONTHS) {
-            Map<String, Instant> ends = MonthPlan.of(fleet, month, 1, VendorFiles.shipped(), List.of()).timed().stream()
-                    .filter(entry -> month.equals(entry.month()))
-                    .collect(Collectors.toMap(UpdatePlan.Entry::name, UpdatePlan.Entry::end, (first, later) -> first));
+            Map<String, Instant> ends =
+                    MonthPlan.of(despiteKnownIssues(fleet), month, 1, VendorFiles.shipped(), List.of()).timed().stream()
+                            .filter(entry -> month.equals(entry.month()))
+                            .collect(Collectors.toMap(
+                                    UpdatePlan.Entry::name, UpdatePlan.Entry::end, (first, later) -> first));
             ends.forEach((server, end) -> updates.add(new Update(server, month, end)));
         }
         return updates;

@@ -195,15 +195,11 @@ class SafeByDefaultTest {
 
     private static ScenarioVerdict run(String file) {
         return InMemoryScenario.verdict(
-                read(WEEKLY + file), VendorFiles.shipped().catalogue());
+                Setups.read(WEEKLY + file), VendorFiles.shipped().catalogue());
     }
 
     private static UpdatePlan october(String file) {
-        return Setups.plan(read(file), OCTOBER);
-    }
-
-    private static Fleet read(String file) {
-        return FleetReader.read(List.of(Setups.source("fleet.yaml", file)));
+        return Setups.plan(Setups.read(file), OCTOBER);
     }
 
     /// By machine, the month and day of its start in UTC.

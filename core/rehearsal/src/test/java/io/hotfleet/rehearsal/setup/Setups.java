@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.apply.SetupProposal;
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.inventory.Fleet;
@@ -10,6 +11,9 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.rehearsal.MonthPlan;
+import io.hotfleet.rehearsal.scenario.CheckedScenario;
+import io.hotfleet.rehearsal.scenario.EndedScenario;
+import io.hotfleet.rehearsal.scenario.InMemoryScenario;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -50,6 +54,15 @@ final class Setups {
     /// The table is read first and without any option, because the fleet file must be enough.
     static Fleet fleet(SetupProposal proposal, String table) {
         return fleet(proposal, source("servers.csv", table));
+    }
+
+    static Fleet read(String file) {
+        return FleetReader.read(List.of(source("fleet.yaml", file)));
+    }
+
+    static EndedScenario run(Fleet fleet) {
+        Catalogue catalogue = VendorFiles.shipped().catalogue();
+        return new InMemoryScenario(CheckedScenario.of(fleet, catalogue), catalogue).run();
     }
 
     static UpdatePlan plan(Fleet fleet, YearMonth month) {

@@ -225,7 +225,11 @@ class TableReadingTest {
         assertThat(later.policy().rings())
                 .extracting(Policy.Ring::assigned)
                 .containsExactly(List.of("t1", "t2"), List.of("a1"), List.of("b1", "a2", "b2"));
-        assertThat(later.statedPolicy().tables()).isEqualTo(live().tables());
+        assertThat(later.statedPolicy().tables())
+                .usingRecursiveComparison()
+                .ignoringFields("found.leftOut")
+                .isEqualTo(live().tables());
+        assertThat(later.statedPolicy().tables().found().leftOut()).contains("odd", "plant");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.ServerStatus;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param recordedSince the upgrade before which approvers and exceptions were not recorded, if it affects this month
 /// @param exceptionsOmitted the number of exceptions beyond the limit of the list
 /// @param restartsSaved the servers that got a hotpatch and did not restart; null in the reports of earlier versions
+/// @param leftOut the servers that the fleet's tables list and leave out, whose state is unknown
 @NullMarked
 public record MonthlyReport(
         String fleet,
@@ -35,7 +37,11 @@ public record MonthlyReport(
         List<MonthlyRecord> exceptions,
         int exceptionsOmitted,
         List<MonthlyCve> cves,
-        @Nullable Integer restartsSaved) {
+        @Nullable Integer restartsSaved,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> leftOut) {
+    public MonthlyReport {
+        leftOut = Objects.requireNonNullElse(leftOut, List.of());
+    }
 
     /// A month for which there is a report.
     ///

@@ -38,6 +38,11 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                 Words.count(present().count()),
                 Words.count(count(one -> one.state() == MonthlyState.MISSING)),
                 Words.count(count(one -> one.state() == MonthlyState.UNKNOWN))));
+        if (!report.leftOut().isEmpty()) {
+            sentences.add(tr(
+                    "These figures omit %s servers that the fleet's tables list and leave out. Their state is unknown: %s.",
+                    Words.count(report.leftOut().size()), Words.names(report.leftOut(), 10)));
+        }
         sentences.add(tr("The report covers %s to %s.", time(report.from()), time(report.to())) + " "
                 + (report.closed()
                         ? tr("It is final.")

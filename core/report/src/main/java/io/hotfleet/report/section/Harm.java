@@ -46,6 +46,7 @@ enum Harm {
                     NO_CUMULATIVE,
                     SERVICING_ENDED,
                     SERVER_SERVICING_ENDED,
+                    SERVER_OUT_OF_SUPPORT,
                     NODE_STAYS_DOWN,
                     CLUSTER_WITH_ONE_VOTE,
                     STORAGE_POOL_WITHOUT_WITNESS,

@@ -116,7 +116,8 @@ class MonthlyDocumentTest {
                     null)),
             0,
             List.of(),
-            1);
+            1,
+            List.of());
 
     @Test
     void pageListsUnpatchedServersFirstAndKeepsUnknownCvesUnknown() {
@@ -267,7 +268,8 @@ class MonthlyDocumentTest {
                 List.of(exception),
                 0,
                 List.of(),
-                1);
+                1,
+                List.of());
     }
 
     private static String text(Format format, Language language) {

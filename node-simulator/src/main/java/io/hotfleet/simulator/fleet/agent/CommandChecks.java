@@ -49,7 +49,9 @@ class CommandChecks {
                 ? Optional.of(AgentAnswer.HALTED)
                 : peers(present, command, halted)
                         .or(() -> Optional.ofNullable(halted.refused().get(command.id()))
-                                .map(AgentAnswer::refused))
+                                .map(why -> halted.late().contains(command.id())
+                                        ? AgentAnswer.WINDOW_ENDED
+                                        : AgentAnswer.refused(why)))
                         .or(() -> fullDisk(present, place, command));
     }
 

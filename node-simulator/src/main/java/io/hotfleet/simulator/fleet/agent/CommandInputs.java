@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.fleet.agent;
 
+import io.hotfleet.domain.simulation.UpdateCycle;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.node.protocol.UpdateCommand;
 import io.hotfleet.node.workflow.Fault;
@@ -75,7 +76,8 @@ class CommandInputs {
                     command.drainRoles(),
                     !command.others().isEmpty(),
                     true);
-            input = input.taking(present.fleet().durations().of(place.node(), work));
+            UpdateCycle cycle = present.fleet().durations().of(place.node(), work);
+            input = input.taking(halted.installed().contains(command.id()) ? cycle.withoutInstallation() : cycle);
         }
         if (input.type() == InputForm.Type.OFFER) {
             scenario.installing(present, place.node(), new Logged(0, present.nowSeconds(), input).drainedSeconds());

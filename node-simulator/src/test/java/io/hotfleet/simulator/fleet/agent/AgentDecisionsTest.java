@@ -91,7 +91,7 @@ class AgentDecisionsTest {
                 "STRATEGY",
                 List.of());
         Map<Long, List<String>> offered = superseded.equals("yes") ? Map.of(command.id(), List.of("KB3")) : Map.of();
-        Halted halted = new Halted(Set.of(), offered, Map.of(), Map.of(), Set.of());
+        Halted halted = new Halted(Set.of(), offered, Map.of(), Map.of(), Set.of(), Set.of(), Set.of());
 
         boolean returns =
                 checks.atStart(present, fleet.place(0), command, halted).isPresent();

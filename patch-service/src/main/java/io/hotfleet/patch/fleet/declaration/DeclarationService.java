@@ -191,9 +191,7 @@ class DeclarationService implements FleetDifference.Spelling {
                     && present != null
                     && present.until() > minute
                     && (present.hotpatch() != earned.hotpatch() || present.unknown() != earned.unknown())) {
-                copy.entitle(
-                        member.number(),
-                        new Entitlement(minute, earned.until(), earned.hotpatch(), earned.gates(), earned.unknown()));
+                copy.entitle(member.number(), earned.startingAt(minute));
             }
         }
     }

@@ -20,6 +20,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -73,8 +74,7 @@ public class EntitlementService {
         return LongStream.concat(
                         LongStream.of(fetched.from()),
                         stored.stream().mapToLong(Entitlement::from).filter(from -> from > fetched.from()))
-                .mapToObj(from ->
-                        new Entitlement(from, fetched.until(), fetched.hotpatch(), fetched.gates(), fetched.unknown()))
+                .mapToObj(from -> fetched.startingAt(from))
                 .filter(span -> !isStored(span, stored, sufficient))
                 .map(span -> new Entry(entry.machine(), span));
     }
@@ -86,6 +86,7 @@ public class EntitlementService {
                         && old.until() >= until
                         && old.hotpatch() == span.hotpatch()
                         && old.unknown() == span.unknown()
+                        && Objects.equals(old.extendedUpdates(), span.extendedUpdates())
                         && old.gates().equals(span.gates()));
     }
 
@@ -112,7 +113,12 @@ public class EntitlementService {
             }
             List<Gate> gates = item.gates() == null ? List.of() : item.gates();
             Entitlement entitlement = new Entitlement(
-                    Minutes.of(item.from()), until, item.hotpatch() && gates.isEmpty(), gates, item.unknown());
+                    Minutes.of(item.from()),
+                    until,
+                    item.hotpatch() && gates.isEmpty(),
+                    gates,
+                    item.unknown(),
+                    item.extendedSecurityUpdates());
             byMachine.put(place.number(), new Listed(place, new Entry(place.number(), entitlement)));
         }
         return byMachine;

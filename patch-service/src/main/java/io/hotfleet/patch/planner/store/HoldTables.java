@@ -57,6 +57,8 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
     private static final String WAKE = WAKE_ALL + """
             \sand unit = any (array(
               select unit from unit_hold where fleet = $1 union all select unit from open_command where fleet = $1))""";
+    private static final String HELD_WITH =
+            "select unit from unit_hold where fleet = $1 and code = $2 order by unit limit $3::int";
     private static final String HELD =
             "select unit, code, reason, message from unit_hold where fleet = $1 and unit = any($2)";
 
@@ -209,6 +211,20 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
     @Override
     public void wake(long minute) {
         transaction.write(WAKE, fleet, (int) minute);
+    }
+
+    @Override
+    public boolean wakeHeld(WaitCode code, int count, long minute) {
+        List<Integer> held = transaction.list(HELD_WITH, row -> row.getInteger(0), fleet, code.name(), count);
+        if (!held.isEmpty()) {
+            transaction.write(WAKE_UNITS, fleet, (int) minute, held.toArray(Integer[]::new));
+        }
+        return !held.isEmpty();
+    }
+
+    @Override
+    public List<Integer> commanded() {
+        return new OpenCommands(transaction, fleet).units();
     }
 
     @Override

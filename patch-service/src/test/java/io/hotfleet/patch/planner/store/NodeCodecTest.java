@@ -79,6 +79,7 @@ class NodeCodecTest extends LiveTest {
         HOTPATCH_OFFERED 9 false KB3
         ONLY_CUMULATIVE_OFFERED 9 false KB3
         UNKNOWN_OFFER 9 false KB4
+        LICENCE_REFUSED 9 false KB4
         ABANDONED 10 false KB2
         DEFERRED 10 true INSTALL
         UNKNOWN_BUILD 11 false present; build 26100.9999,
@@ -152,6 +153,7 @@ class NodeCodecTest extends LiveTest {
                     new Event(Kind.HOTPATCH_OFFERED, "KB3", 9, false),
                     new Event(Kind.ONLY_CUMULATIVE_OFFERED, "KB3", 9, false),
                     new Event(Kind.UNKNOWN_OFFER, "KB4", 9, false),
+                    new Event(Kind.LICENCE_REFUSED, "KB4", 9, false),
                     new Event(Kind.ABANDONED, "KB2", 10, false),
                     new Mark.LostCommand(Command.Action.INSTALL, 10, true),
                     new Mark.UnknownBuild("26100.9999", null, 11, false),

@@ -30,7 +30,7 @@ record Job(String name, List<String> arguments, Function<JsonNode, String> resul
     static Job rehearseExample(Path checkout) {
         return new Job(
                 "rehearse " + EXAMPLE,
-                List.of("rehearse", checkout.resolve(EXAMPLE).toString(), "--quiet"),
+                List.of("rehearse", checkout.resolve(EXAMPLE).toString(), "--from", "2025-01", "--quiet"),
                 Job::digest,
                 digest(recordedReport(checkout)));
     }
@@ -43,7 +43,7 @@ record Job(String name, List<String> arguments, Function<JsonNode, String> resul
                         "rehearse %,d, %s",
                         fleet.machines(),
                         fleet.shape().shown()),
-                List.of("rehearse", file.toString(), "--seed", Long.toString(seed), "--quiet"),
+                List.of("rehearse", file.toString(), "--from", "2025-01", "--seed", Long.toString(seed), "--quiet"),
                 report -> RehearsalBench.restarts(report) + " restarts",
                 fleet.restarts() + " restarts");
     }

@@ -86,7 +86,10 @@ public final class IdleBench {
         postgres.number(ADVANCE_CURSOR);
         agents.enrol(
                 estate,
-                post(Service.LICENSING, FLEET + "/onboarding-tokens", "{\"usesMax\": %d}".formatted(MACHINES))
+                post(
+                                Service.LICENSING,
+                                FLEET + "/onboarding-tokens",
+                                "{\"usesMax\": %d, \"membersOnly\": false}".formatted(MACHINES))
                         .path("secret")
                         .asText());
         agents.replace(MACHINES);
