@@ -10,7 +10,6 @@ import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +28,7 @@ final class Farm {
     private final Map<Machine, Listed> commanded = new HashMap<>();
 
     private StatedLimits limits = StatedLimits.NONE;
-    private Set<Machine> waitedNeedlessly = Set.of();
+    private Map<Machine, Long> waitsNeedlesslySince = Map.of();
 
     /// When a round last left a restart for a member in the feed, and when the first one did not; NEVER until then.
     private record Listed(long last, long gone) {}
@@ -159,25 +158,26 @@ final class Farm {
         return feed.stream().anyMatch(command -> command.restart() && command.machine() == machine.number);
     }
 
-    /// One round may leave a decision to the next, so only a wait that outlasts two is needless.
+    /// A member waits up to a minute for a rival that no round has decided yet, so only a longer wait is needless.
     void afterRound(List<Command> feed) {
         List<Machine> members = members();
         commanded.replaceAll((_, listed) -> new Listed(listed.last(), Math.min(listed.gone(), world.now)));
         members.stream()
                 .filter(member -> hasRestart(member, feed))
                 .forEach(member -> commanded.put(member, new Listed(world.now, Minutes.NEVER)));
-        Set<Machine> needless = new HashSet<>();
+        Map<Machine, Long> needless = new HashMap<>();
         for (Machine member : members) {
             Obstacle shown = isTiedOnlyByFarm(member) && !mayBeUnavailable(member) ? obstacle(member) : null;
             if (shown != null && WAITS.contains(shown.code())) {
                 world.coverage.judged(Coverage.Rule.FARM_WAIT);
                 if (hasRoom(member, other -> (mayBeUnavailable(other) && !isIgnored(other)) || keepsItsTurn(other))) {
-                    check(!waitedNeedlessly.contains(member), "a group's limits are used", member, shown.reason());
-                    needless.add(member);
+                    long since = waitsNeedlesslySince.getOrDefault(member, world.now);
+                    check(since == world.now, "a group's limits are used", member, shown.reason());
+                    needless.put(member, since);
                 }
             }
         }
-        waitedNeedlessly = needless;
+        waitsNeedlesslySince = needless;
     }
 
     /// Whether a member may yet carry out a restart that was withdrawn. A slot counts it, and an older command does

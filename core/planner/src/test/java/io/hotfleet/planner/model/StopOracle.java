@@ -69,8 +69,12 @@ record StopOracle(World world) {
                 || world.rollouts().stream()
                         .anyMatch(rollout ->
                                 rollout.state().name() == RolloutState.Name.STOPPED || rollout.failedHealthCheck())
-                || world.machines.stream()
-                        .anyMatch(any -> !any.evidence.isEmpty() || !any.failed.isEmpty() || world.isMissing(any));
+                || world.machines.stream().anyMatch(this::mayCountAgainstRollout);
+    }
+
+    private boolean mayCountAgainstRollout(Machine machine) {
+        boolean hasFailed = !machine.failed.isEmpty() || machine.failedOther;
+        return hasFailed || !machine.evidence.isEmpty() || world.isMissing(machine);
     }
 
     private Mark.Deferrals deferrals(Machine machine) {
