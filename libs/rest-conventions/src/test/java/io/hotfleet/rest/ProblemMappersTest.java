@@ -143,7 +143,7 @@ class ProblemMappersTest {
                         "errors",
                         is(List.of(
                                 Map.of("pointer", "/a", "detail", "is wrong"),
-                                Map.of("pointer", "b", "parameter", "b", "detail", "is wrong, too"))));
+                                Map.of("parameter", "b", "detail", "is wrong, too"))));
     }
 
     @Test
@@ -157,7 +157,6 @@ class ProblemMappersTest {
     void aLimitThatNoPageHas(String limit) {
         problem(when().get(SAMPLES + "?limit=" + limit).then(), 400, "invalid")
                 .body("errors[0].parameter", is("limit"))
-                .body("errors[0].pointer", is("limit"))
                 .body("errors[0].detail", is("'" + limit + "' is not a whole number from 1 to 1,000"));
     }
 

@@ -48,7 +48,7 @@ public final class MonthsBench implements Callable<Integer> {
 
     /// The policies of `hotfleet init --from`, for a table without and with patch groups.
     enum Rings {
-        PER_ROLE("{name: pilot, share: 5%, perRole: 1, soak: 2d}"),
+        PER_ROLE("{name: pilot, share: 5%, perRole: 1}"),
         PATCH_GROUPS("{name: pilot, machines: [\"web-*4\", \"app-*4\", \"file-*4\"], soak: 1d}");
 
         private final String pilots;

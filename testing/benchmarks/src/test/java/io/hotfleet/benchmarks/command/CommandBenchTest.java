@@ -42,7 +42,7 @@ class CommandBenchTest {
 
         assertThat(bench.finish()).isTrue();
         assertThat(calls()).map(line -> line.substring(0, 3)).containsExactly("own", "oth", "own", "oth");
-        assertThat(calls().getFirst()).contains("rehearse fleet.json --seed 7 --quiet --json -");
+        assertThat(calls().getFirst()).contains("rehearse fleet.json --from 2025-01 --seed 7 --quiet --json -");
         JsonNode job = new JsonMapper().readTree(printed.toByteArray()).at("/jobs/0");
         assertThat(job.path("result").asText()).isEqualTo("80 restarts");
         assertThat(job.path("sameResult").asBoolean(true)).isFalse();

@@ -163,7 +163,8 @@ class NodeTokenTest {
     @Test
     void aUsedUpOnboardingTokenGivesNoKnownMachineANewKey() {
         Tenant entered = Tenant.enter("used-up");
-        JsonNode token = entered.licensing().change("POST", entered.path() + "/onboarding-tokens", "{\"usesMax\": 1}");
+        JsonNode token = entered.licensing()
+                .change("POST", entered.path() + "/onboarding-tokens", "{\"usesMax\": 1, \"membersOnly\": false}");
         Tenant fleet = new Tenant(entered.path(), token.path("secret").asText(), entered.licensing(), entered.patch());
         Api node = fleet.node("web-1");
         assertThat(fleet.connect("web-1", node.key()).status()).isEqualTo(200);

@@ -70,8 +70,8 @@ class LocalAndServerTest {
 
     @Test
     void rehearsalOfContoso() throws IOException {
-        Cli.Result result =
-                assertSame(List.of("rehearse", example("contoso.yaml"), "--quiet", "--json=-"), "csv", "html");
+        Cli.Result result = assertSame(
+                List.of("rehearse", example("contoso.yaml"), "--from=2025-01", "--quiet", "--json=-"), "csv", "html");
 
         assertThat(result.out())
                 .isEqualTo(Files.readString(Cli.ROOT.resolve("testing/contract/simulator/report.json")));

@@ -26,6 +26,7 @@ class ReportPageTest {
                 .run(
                         "rehearse",
                         Cli.ROOT.resolve("examples/contoso.yaml").toString(),
+                        "--from=2025-01",
                         "--html",
                         page.toString(),
                         "--quiet");

@@ -32,7 +32,8 @@ class GermanInBrowserTest {
     static void enter(Visitor visitor) throws IOException, InterruptedException {
         fleet = new SampleFleet(HttpClient.newHttpClient(), SharedStack.token(SharedStack.CLI), "zeugen");
         fleet.put(PATCH, "", """
-                {"strategy": "CUMULATIVE", "clock": {"at": "2025-01-15T00:00:00Z", "factor": 1}}""");
+                {"strategy": "CUMULATIVE", "clock": {"at": "2025-01-15T00:00:00Z", "factor": 1},
+ "policy": {"rings": [{"name": "all", "sharePercent": 100}]}}""");
         fleet.send(PATCH, "POST", "/pause", "{}");
         fleet.put(PATCH, "/clusters", """
                 [{"cluster": "sql", "witness": "file-share", "witnessHost": "dc-1", "storageSpacesDirect": true,

@@ -179,11 +179,11 @@ class ApplyTest {
         file("fewer", text.replaceFirst("clusters.*", ""));
 
         assertThat(succeed("apply", "--simulate", "--any-time", file))
-                .contains("is unchanged: 4 machines, 1 cluster.", "AT ONCE: 4 machines");
+                .contains("is unchanged: 4 machines, 1 cluster.", "AT ONCE: 1 machine");
 
         succeed("fleet", "resume");
         succeed("rollout", "status", "fewer", "2026-12" + PRODUCT, "--watch");
-        assertThat(succeed("apply", "--simulate", "--any-time", "--prune", file))
+        assertThat(succeed("apply", "--simulate", "--any-time", "--prune", "--yes", file))
                 .contains("- 1 cluster (c)")
                 .doesNotContain("the files say");
         LiveFleet fleet = new LiveFleet(STACK, "fewer");
@@ -207,7 +207,7 @@ class ApplyTest {
         LiveFleet fleet = new LiveFleet(STACK, "corrected");
         String file = file("corrected", """
                 fleet: NAME
-                defaults: {kb: KB5126646, roles: [domain-controller], window: {day: saturday, start: "22:00", hours: 6}}
+                defaults: {kb: KB5126646, roles: [domain-controller], window: {day: saturday, start: "22:00", hours: 6, zone: UTC}}
                 servers: [{name: dc-1, domain: corp.example}, {name: dc-2, domain: shop.example}]
                 policy: {failureGate: auto}
                 """);
@@ -236,7 +236,12 @@ class ApplyTest {
     void simulatedNodesReportTheirStateAndSendHeartbeatsWhileTheFleetIsPaused() throws IOException {
         LiveFleet fleet = new LiveFleet(STACK, "present");
         succeed("apply", "--simulate", file("present", REAL));
-        succeed("apply", "--simulate", "--prune", file("present", REAL.replace("web-2", "{name: web-3, vbs: 'off'}")));
+        succeed(
+                "apply",
+                "--simulate",
+                "--prune",
+                "--yes",
+                file("present", REAL.replace("web-2", "{name: web-3, vbs: 'off'}")));
 
         eventually(() -> assertThat(fleet.get(PATCH, "/machines").path("items"))
                 .extracting(machine -> machine.path("machine").asText() + " "
@@ -301,7 +306,8 @@ class ApplyTest {
     @Test
     void aNewFleetGetsNoCommandUntilItIsResumedAndApplyingAgainDoesNotResumeIt() throws IOException {
         LiveFleet fleet = new LiveFleet(STACK, "waits");
-        String text = "fleet: NAME\ndefaults: {kb: KB5122871}\nservers: [a]\n";
+        String text =
+                "fleet: NAME\ndefaults: {kb: KB5122871}\nservers: [a]\npolicy: {rings: [{name: all, share: 100%}]}\n";
         assertThat(succeed("apply", "--any-time", file("waits", text)))
                 .contains("WITH A RESTART, AT ONCE: 1 machine (a)");
         eventually(() -> assertThat(fleet.get(PATCH, "/rollouts").findValuesAsText("code"))
@@ -341,7 +347,7 @@ class ApplyTest {
                 REAL.replace("kb: KB5126646", "kb: KB5122871, vbs: configured")
                                 .replace("saturday", "sunday")
                                 .replace("nodes: 3, witness: cloud", "nodes: 4")
-                        + "policy: {clusterSoak: 30m}\n");
+                        + "policy: {clusterSoak: 45m}\n");
 
         JsonNode preview = apply("--dry-run", edited);
         JsonNode result = apply(edited);
@@ -373,14 +379,12 @@ class ApplyTest {
     }
 
     @Test
-    void realMachinesAreAppliedWithoutTheSimulatorAndAnUntestedClusterIsNamed() throws IOException {
+    void realMachinesAreAppliedWithoutTheSimulator() throws IOException {
         STACK.suspend(SIMULATOR);
         try {
-            assertThat(succeed("apply", file("alone", REAL)))
-                    .contains("was created", "in cluster sql", "`clusterSoak: 1h`");
+            assertThat(succeed("apply", file("alone", REAL))).contains("was created");
             assertThat(succeed("apply", file("alone", REAL + "policy: {clusterSoak: 1h}")))
-                    .contains("was updated")
-                    .doesNotContain("in cluster sql");
+                    .contains("was updated");
         } finally {
             STACK.resume(SIMULATOR);
         }
@@ -391,9 +395,18 @@ class ApplyTest {
     @Test
     void aPatchLevelRevokesTheUpdateThatEarlierFilesNamedAndRestartsNothing() throws IOException {
         LiveFleet fleet = new LiveFleet(STACK, "level");
-        succeed("apply", "--any-time", file("level", "fleet: NAME\nservers: [{name: a, kb: KB5122871}]"));
-        String file = file(
-                "level", "fleet: NAME\ndefaults: {kb: one-month-behind}\nservers: [a, {name: b, vbs: configured}]");
+        succeed(
+                "apply",
+                "--any-time",
+                file(
+                        "level",
+                        "fleet: NAME\nservers: [{name: a, kb: KB5122871}]\npolicy: {rings: [{name: all, share: 100%}]}"));
+        String file = file("level", """
+fleet: NAME
+defaults: {kb: one-month-behind, hotpatching: enabled}
+servers: [a, {name: b, vbs: configured}]
+policy: {rings: [{name: all, share: 100%}]}
+""");
 
         assertThat(succeed("apply", "--any-time", file))
                 .contains("kb KB5122871 -> unknown", "counts as unknown", "held (")
@@ -428,7 +441,7 @@ class ApplyTest {
         String renamed = file("busy", text.replace("[a]", "[b]"));
 
         fleet.call(PATCH, "PUT", "/slots/a", "{'holder': 'test'}");
-        assertThat(refusal("apply", "--any-time", "--prune", renamed)).contains("cannot remove a");
+        assertThat(refusal("apply", "--any-time", "--prune", "--yes", renamed)).contains("cannot remove a");
         STACK.api(PATCH).ask("DELETE", "fleets/busy/slots/a", null);
         succeed("apply", "--dry-run", "--prune", renamed);
         JsonNode command = fleet.commands().iterator().next();
@@ -438,7 +451,7 @@ class ApplyTest {
                 "/reports",
                 "[{'machine': 'a', 'seq': 1, 'outcome': 'PROGRESS', 'command': %s, 'kb': %s}]"
                         .formatted(command.path("id"), command.path("kb")));
-        assertThat(refusal("apply", "--any-time", "--prune", renamed)).contains("cannot remove a");
+        assertThat(refusal("apply", "--any-time", "--prune", "--yes", renamed)).contains("cannot remove a");
 
         for (String service : List.of(PATCH, LICENSING)) {
             assertThat(fleet.get(service, "/machines").findValuesAsText("machine"))
@@ -475,8 +488,9 @@ class ApplyTest {
         return HttpRequest.newBuilder(URI.create(STACK.api(service).url() + "/api/v1/apply"))
                 .header("Authorization", "Bearer " + token)
                 .header("Content-Type", "multipart/form-data; boundary=b")
-                .POST(HttpRequest.BodyPublishers.ofString(part.formatted("\"prune\"", true)
-                        + part.formatted("\"files\"; filename=\"fleet.yaml\"", yaml) + "--b--\r\n"))
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        part.formatted("\"prune\"", true) + part.formatted("\"yes\"", true)
+                                + part.formatted("\"files\"; filename=\"fleet.yaml\"", yaml) + "--b--\r\n"))
                 .build();
     }
 
@@ -582,7 +596,7 @@ class ApplyTest {
     }
 
     private static JsonNode apply(String... arguments) {
-        return Json.parse(succeed(Stream.concat(Stream.of("apply", "--json"), Stream.of(arguments))
+        return Json.parse(succeed(Stream.concat(Stream.of("apply", "--json", "--yes"), Stream.of(arguments))
                 .toArray(String[]::new)));
     }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// One hotpatch month, in which each fault strikes a server that has its name. The other services must know of each.
+/// The quiet servers keep the share of failures below that at which the gate stops.
 @ExtendWith(Simulation.class)
 @BesideSharedStack
 class EveryFaultTest {
@@ -33,7 +34,7 @@ class EveryFaultTest {
         verdict = Simulation.verdict(Simulation.write(folder, """
                 fleet: faults
                 defaults: {kb: up-to-date, window: "saturday 22:00-04:00 UTC"}
-                servers: [healthy, by-hand, unlicensed, %s]
+                servers: [healthy, by-hand, unlicensed, %s, "quiet-[1-60]"]
                 policy: {outOfBand: none, rings: [{name: all, share: 100%%}]}
                 scenario: {from: 2026-11, expect: {notUpdated: 0}}
                 events:

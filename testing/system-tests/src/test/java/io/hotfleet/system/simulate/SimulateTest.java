@@ -75,7 +75,7 @@ class SimulateTest {
                 clusters: [{name: sql, nodes: 3, witness: cloud}]
                 assumptions: {cumulativeInstall: {fixed: 25m}, restart: {fixed: 8m}}
                 scenario: {from: 2026-10, expect: {serviceDownMinutes: 0, quorumLosses: 0, notUpdated: 0}}
-                policy: {approvalRequired: true, coordination: %s}
+                policy: {approvalRequired: true, coordination: %s, rings: [{name: all, share: 100%%}], clusterSoak: 0m}
                 """;
 
         JsonNode with = Simulation.verdict(file(baseline.formatted("cluster")));

@@ -173,7 +173,9 @@ final class WindowsFleet implements AfterEachCallback {
     void renewOnboardingScript(Server server) throws IOException {
         Files.writeString(
                 server.folder().resolve("onboarding.ps1"),
-                licensing.ask("POST", path + "/onboarding-scripts", "{}").body());
+                licensing
+                        .ask("POST", path + "/onboarding-scripts", "{\"membersOnly\": false}")
+                        .body());
     }
 
     /// Downloads the fleet's agent package into a new folder. It enrols only machines that licensing-service has.
