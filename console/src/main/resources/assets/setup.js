@@ -122,7 +122,7 @@ form.addEventListener('input', ({ target }) => target.closest('#confirm') ?? byI
 form.addEventListener('change', ({ target }) => {
   if (target.matches('[data-choice], [data-rows]') && !isInDialog()) {
     readSoon();
-  } else if (['prune', 'pace', 'acceptGroup', 'newHotpatching'].includes(target.name) && byId('revise')) {
+  } else if (['prune', 'pace', 'acceptGroup', 'newHotpatching', 'keepEdits', 'renamed'].includes(target.name) && byId('revise')) {
     send('/setup/preview', answers(), savePlace());
   } else if (target.name === 'rings') {
     // A group that takes another place swaps with the one that had it.

@@ -92,6 +92,9 @@ begin
         union all
         select a.rollout::text collate "default" || '/approval', json_build_object('reference', a.reference)
         from fleet f join approval a using (fleet) where f.id = $2 and starts_with(a.rollout, $3[1]);
+    when 'decision' then return query
+        select r.rollout::text collate "default", json_build_object('state', r.state, 'reason', r.reason)
+        from fleet f join rollout r using (fleet) where f.id = $2;
     when 'fix' then return query
         select r.rollout::text collate "default" || '/expedite', json_build_object('soak_minutes', expedited_soak,
             'restarts_until', to_timestamp(restarts_until * 60.0), 'passes_freezes_before', to_timestamp(freezes_before * 60.0))

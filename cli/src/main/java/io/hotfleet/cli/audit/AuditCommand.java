@@ -187,7 +187,10 @@ public final class AuditCommand implements Callable<Integer> {
                         event.path("stage").asText(),
                         event.path("caller").asText(),
                         event.path("address").asText(),
-                        event.has("changes") ? event.path("changes").size() : "",
+                        event.has("changes")
+                                ? event.path(event.has("difference") ? "difference" : "changes")
+                                        .size()
+                                : "",
                         event.path("operation").asText())
                 .replaceAll("\\p{C}", "?");
     }

@@ -1,25 +1,29 @@
 package io.hotfleet.cli.command;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.cli.connection.Connection;
 import io.hotfleet.cli.connection.ConnectionOptions;
+import io.hotfleet.cli.live.Terminal;
 import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.vendor.DeployedVendorData;
 import io.hotfleet.domain.fleet.UpdateFault;
+import io.hotfleet.report.section.Fold;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.InputFile;
 import io.hotfleet.stack.client.Simulator;
 import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.terminal.Messages;
+import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,7 +40,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "A new fleet starts paused. Applying again changes only what differs, keeps what the machines have"
-                    + " reported, and never resumes a fleet. After a failure, run the same command again.",
+                    + " reported and what was edited elsewhere, and never resumes a fleet. It asks before a loss. After a"
+                    + " failure, run the same command again.",
             "",
             "Example: hotfleet apply --simulate examples/fabrikam.yaml"
         })
@@ -46,6 +51,9 @@ final class ApplyCommand implements Callable<Integer> {
     /// An allowance for each file's headers and the form's other fields.
     private static final long PART_BYTES = 1_024;
     private static final int SERVER_ERROR = 500;
+    private static final int CONFIRMATION_REQUIRED = 428;
+    private static final String JSON = "application/json";
+    private static final String TEXT = "text/plain";
 
     @Parameters(
             paramLabel = "FLEET",
@@ -63,8 +71,23 @@ final class ApplyCommand implements Callable<Integer> {
             names = "--keep-edit",
             paramLabel = "CONFLICT",
             description =
-                    "keep a change made in the console or the API that the files would revert, such as ring:APP01; --dry-run lists them")
+                    "keep a change made in the console or the API although the files have changed, such as ring:APP01, or all; --dry-run lists them")
     private List<String> keepEdits = List.of();
+
+    @Option(
+            names = "--overwrite-edit",
+            paramLabel = "CONFLICT",
+            description =
+                    "take the value of the files in place of such a change, although they have not changed; or all")
+    private List<String> overwriteEdits = List.of();
+
+    @Option(names = "--renamed", paramLabel = "OLD=NEW", description = "put the machine NEW into the groups of OLD")
+    private List<String> renamed = List.of();
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "do not ask before a machine, a protection or an edit is lost")
+    private boolean yes;
 
     @Option(
             names = "--hotpatching",
@@ -140,6 +163,9 @@ final class ApplyCommand implements Callable<Integer> {
                 Map.of("dryRun", dryRun, "prune", prune, "anyTime", anyTime, "simulate", simulate, "faulty", faulty));
         fields.put("fleet", name);
         fields.put("keepEdits", keepEdits);
+        fields.put("overwriteEdits", overwriteEdits);
+        fields.put("renamed", renamed);
+        fields.put("yes", yes);
         fields.put("seed", seed);
         fields.put("from", from);
         fields.put("model", model);
@@ -147,30 +173,66 @@ final class ApplyCommand implements Callable<Integer> {
             RunningStack.endQuickStart();
         }
         try (Connection services = connection.open()) {
-            Function<Service, InputStream> apply = service -> {
-                services.awaitStart(EnumSet.of(service));
-                try {
-                    return new Simulator(services.client(service))
-                            .apply(inputs, fields, overlay, json ? "application/json" : "text/plain");
-                } catch (Failure e) {
-                    if (!dryRun && (e.isUnanswered() || e.status() >= SERVER_ERROR)) {
-                        Messages.print(
-                                "it is unknown whether the fleet was changed; --dry-run shows what is left, and applying again is safe");
-                    }
-                    throw e;
-                }
-            };
             services.awaitStart();
             new DeployedVendorData(services::client).warnIfOutOfDate();
             boolean needsSimulator =
                     simulate || (services.has(Service.SIMULATOR) && (!services.has(Service.PATCH) || isLarge(inputs)));
-            (json ? OutputFile.of("-") : details.text())
-                    .write(apply.apply(needsSimulator ? Service.SIMULATOR : Service.PATCH));
+            Service service = needsSimulator ? Service.SIMULATOR : Service.PATCH;
+            services.awaitStart(EnumSet.of(service));
+            Simulator client = new Simulator(services.client(service));
+            InputStream result = applyAfterAsking(fields, (sent, type) -> client.apply(inputs, sent, overlay, type));
+            (json ? OutputFile.of("-") : details.text()).write(result);
         }
         if (!json && !dryRun) {
             faults.forEach(fault -> System.out.println(confirmation(fault)));
         }
         return 0;
+    }
+
+    /// Sends the files with these fields, and returns the response in this media type.
+    private interface Request {
+        InputStream send(Map<String, @Nullable Object> fields, String mediaType);
+    }
+
+    private InputStream applyAfterAsking(Map<String, @Nullable Object> fields, Request request) {
+        try {
+            return apply(fields, request);
+        } catch (Failure e) {
+            if (e.status() != CONFIRMATION_REQUIRED || !Messages.onTerminal()) {
+                throw e;
+            }
+        }
+        Map<String, @Nullable Object> preview = new LinkedHashMap<>(fields);
+        preview.put("dryRun", true);
+        // It is read before the text, so that a change in between is refused instead of being applied unseen.
+        String fingerprint;
+        try (InputStream result = request.send(preview, JSON);
+                InputStream text = request.send(preview, TEXT)) {
+            fingerprint = new ObjectMapper()
+                    .readTree(result)
+                    .at("/review/fingerprint")
+                    .asText();
+            String shown = new String(text.readAllBytes(), StandardCharsets.UTF_8);
+            shown.lines().takeWhile(line -> !line.equals(Fold.line())).forEach(System.err::println);
+        } catch (IOException e) {
+            throw Failure.of("cannot read the preview; nothing was changed", e);
+        }
+        Terminal.confirm(false, "This applies the changes above.");
+        Map<String, @Nullable Object> confirmed = new LinkedHashMap<>(fields);
+        confirmed.put("fingerprint", fingerprint);
+        return apply(confirmed, request);
+    }
+
+    private InputStream apply(Map<String, @Nullable Object> fields, Request request) {
+        try {
+            return request.send(fields, json ? JSON : TEXT);
+        } catch (Failure e) {
+            if (!dryRun && (e.isUnanswered() || e.status() >= SERVER_ERROR)) {
+                Messages.print(
+                        "it is unknown whether the fleet was changed; --dry-run shows what is left, and applying again is safe");
+            }
+            throw e;
+        }
     }
 
     private static String confirmation(UpdateFault fault) {

@@ -3,6 +3,7 @@ package io.hotfleet.cli.live;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.cli.connection.Responses;
+import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.planner.action.PreviewRequest;
@@ -20,6 +21,7 @@ record DryRun(LiveCommand command, FleetApi fleet, PreviewRequest proposal) {
         JsonNode response = request();
         return command.print(response, () -> {
             ChangePreview preview = Responses.read(response, ChangePreview.class);
+            changes(preview);
             lines(preview.risks());
             lines(preview.summary());
             Terminal.line("This was a dry run: nothing was changed.");
@@ -47,6 +49,18 @@ record DryRun(LiveCommand command, FleetApi fleet, PreviewRequest proposal) {
         ChangePreview preview = Responses.read(request(), ChangePreview.class);
         lines(preview.risks());
         lines(preview.summary());
+    }
+
+    private static void changes(ChangePreview preview) {
+        for (Change change : preview.changes()) {
+            String names = Deployment.some(change.names());
+            if (change.field() == null) {
+                Terminal.line("%s %s".formatted(change.action() == Change.Action.ADD ? "+" : "-", names));
+            } else {
+                String subject = change.subject() == Change.Subject.POLICY ? "policy" : names;
+                Terminal.line("~ %s: %s".formatted(subject, Terminal.message(change.sentence())));
+            }
+        }
     }
 
     static void lines(List<FleetProblem.Text> sentences) {

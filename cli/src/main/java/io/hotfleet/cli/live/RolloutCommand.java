@@ -9,6 +9,7 @@ import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.machine.RequestAction;
+import io.hotfleet.planner.month.DecisionOption;
 import io.hotfleet.planner.rollout.MachineRequest;
 import io.hotfleet.planner.rollout.MonthDecision.MonthAction;
 import io.hotfleet.planner.rollout.RolloutState;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Parameters;
             ApproveCommand.class,
             ExpediteCommand.class,
             AcknowledgeCommand.class,
+            DecideCommand.class,
             RolloutCommand.Pause.class,
             RolloutCommand.Resume.class,
             RolloutCommand.Abort.class,
@@ -346,6 +348,11 @@ public final class RolloutCommand {
                 description = "with --now: the machines, clusters or patterns that do not wait (default: all)")
         private List<String> machines = new ArrayList<>();
 
+        @Option(
+                names = "--resume-others",
+                description = "in the same step, resume the other products that this stopped update holds")
+        private boolean resumeOthers;
+
         @Mixin
         private RequestOptions request = new RequestOptions();
 
@@ -361,6 +368,10 @@ public final class RolloutCommand {
         int decide(RolloutChoice.Chosen chosen) {
             if (!now && (request.needsRequest() || !machines.isEmpty())) {
                 throw Failure.badInput("--machine, --expires, --id and --wait need --now");
+            }
+            if (resumeOthers && (now || request.passFreeze() != null)) {
+                throw Failure.badInput(
+                        "--resume-others cannot be combined with --now or --pass-freeze; add those in a second undo");
             }
             List<RolloutView> found = RolloutChoice.filter(
                     chosen.ofCumulativeUpdate(chosen.fleet().rollouts().items()),
@@ -380,7 +391,22 @@ public final class RolloutCommand {
                             chosen.fleet(), found.getFirst(), ReleaseCommand.kb(Objects.requireNonNull(chosen.name())));
         }
 
+        private int undoAndResume(FleetApi fleet, RolloutView rollout, String kb) {
+            FleetDecisions decisions = new FleetDecisions(this, fleet, /* alone= */ false);
+            DecisionOption option = decisions.option(rollout.id(), DecisionOption.Choice.UNDO);
+            if (!kb.equals(option.kb())) {
+                throw Failure.badInput(
+                        "the other products are held because of %s, so name that update".formatted(option.kb()));
+            }
+            return request.isDryRun()
+                    ? decisions.preview(option)
+                    : decisions.carryOut(rollout.id(), option, reason, yes);
+        }
+
         private int undoCumulative(FleetApi fleet, RolloutView rollout, String kb) {
+            if (resumeOthers) {
+                return undoAndResume(fleet, rollout, kb);
+            }
             if (now) {
                 request.check(fleet, targets());
             }
@@ -428,6 +454,9 @@ public final class RolloutCommand {
 
         @Override
         int steer(FleetApi fleet, RolloutView rollout) {
+            if (resumeOthers) {
+                return undoAndResume(fleet, rollout, rollout.hotpatch().orElse(""));
+            }
             rollout.hotpatch().ifPresent(hotpatch -> {
                 Messages.print("an undo of rollout %s removes only %s".formatted(rollout.id(), hotpatch));
                 if (!request.isDryRun()) {

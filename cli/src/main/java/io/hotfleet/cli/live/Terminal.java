@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes what the services return to standard output, and asks for confirmation. Text from machines and other users
 /// cannot forge a line or steer the terminal.
-final class Terminal {
+public final class Terminal {
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
@@ -79,7 +79,7 @@ final class Terminal {
     }
 
     /// @throws Failure unless the user agrees, or has agreed with `--yes`
-    static void confirm(boolean yes, String consequence) {
+    public static void confirm(boolean yes, String consequence) {
         if (yes) {
             return;
         }

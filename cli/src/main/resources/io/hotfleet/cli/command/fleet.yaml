@@ -82,7 +82,7 @@ policy:
   # failureGate: {number: 0}        # stop at a fixed number or share of failures, even if they are a server's own trouble
   # hotpatchWindow: "mon-fri 18:00-23:00 UTC"   # hotpatches need no restart, and may also use these hours (docs/pace.md)
 
-  # These apply only to the live fleet. If you delete one of these lines, "hotfleet apply" keeps its live value.
+  # These apply only to the live fleet. If you delete one of the first two, "hotfleet apply" keeps its live value.
   # installer: external             # Update Manager or Cluster-Aware Updating installs; the default is hotfleet
   # approvalRequired: true          # each rollout waits until an operator approves it
   # slotsMax: 20                    # how many machines may be updated at the same time

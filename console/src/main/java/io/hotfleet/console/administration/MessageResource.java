@@ -41,11 +41,14 @@ class MessageResource {
 
     /// @param name and `form` fill the form, which never contains a Workflows address
     /// @param tested the target whose test message was just accepted, or empty
+    ///
+    /// @param edited the target that the form replaces; empty if it adds one
     record MessagePage(
             String fleet,
             List<MessageTarget> targets,
             List<String> events,
             String name,
+            String edited,
             MessageTarget.Settings form,
             String tested,
             Rejection rejection)
@@ -62,6 +65,7 @@ class MessageResource {
                 all,
                 MessageTarget.EVENTS,
                 edited.map(MessageTarget::target).orElse(""),
+                edited.map(MessageTarget::target).orElse(""),
                 edited.map(MessageTarget::settings).orElse(NEW),
                 text(tested),
                 Rejection.NONE);
@@ -71,6 +75,7 @@ class MessageResource {
     public Response put(
             @PathParam("fleet") String fleet,
             @RestForm @Nullable String name,
+            @RestForm @Nullable String edited,
             @RestForm @Nullable String kind,
             @RestForm @Nullable String to,
             @RestForm @Nullable String url,
@@ -93,6 +98,12 @@ class MessageResource {
                 text(restartsAt));
         return Refusal.orForm(
                 () -> {
+                    boolean isTaken = !text(name).equals(edited)
+                            && targets.list(fleet).items().stream()
+                                    .anyMatch(other -> other.target().equals(text(name)));
+                    if (isTaken) {
+                        throw Refusal.nameTaken("/name", text(name));
+                    }
                     targets.put(
                             fleet,
                             Address.required("/name", name),
@@ -108,7 +119,14 @@ class MessageResource {
                     return Address.seeOther(PAGE, fleet);
                 },
                 rejection -> new MessagePage(
-                        fleet, targets.list(fleet).items(), MessageTarget.EVENTS, text(name), form, "", rejection));
+                        fleet,
+                        targets.list(fleet).items(),
+                        MessageTarget.EVENTS,
+                        text(name),
+                        text(edited),
+                        form,
+                        "",
+                        rejection));
     }
 
     /// A failure is stored with the target, where the page shows it.

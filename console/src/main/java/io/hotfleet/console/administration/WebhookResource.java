@@ -6,6 +6,7 @@ import io.hotfleet.console.page.Address;
 import io.hotfleet.console.session.Viewer;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -61,7 +62,16 @@ class WebhookResource {
             @RestForm String signingSecret,
             @RestForm String authorizationSecret,
             @RestForm String report,
-            @RestForm String fields) {
+            @RestForm String fields,
+            @RestForm boolean replace) {
+        if (!replace
+                && patch.webhooks(fleet).items().stream()
+                        .anyMatch(other -> other.webhook().equals(Address.orNull(name)))) {
+            throw new ProblemException(
+                    ProblemType.CONFLICT,
+                    "A webhook named '%s' already exists. Choose another name, or select that it is replaced."
+                            .formatted(name.strip()));
+        }
         patch.putWebhook(
                 fleet,
                 Address.required("/name", name),

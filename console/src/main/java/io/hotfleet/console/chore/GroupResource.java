@@ -97,9 +97,14 @@ class GroupResource {
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response save(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         GroupForm form = GroupForm.of(submitted);
-        GroupView stored = find(fleet, form.group()).orElse(null);
+        boolean isAdded = submitted.containsKey("added");
+        Optional<GroupView> namesake = find(fleet, form.group());
+        GroupView stored = isAdded ? null : namesake.orElse(null);
         return Refusal.orForm(
                 () -> {
+                    if (isAdded && namesake.isPresent()) {
+                        throw Refusal.nameTaken("/group", namesake.get().group());
+                    }
                     // An omitted limit would keep its stored value, so the defaults are stated.
                     Edits.Group group = new Edits.Group(
                             required(submitted, "group"),
@@ -108,14 +113,7 @@ class GroupResource {
                             form.maxUnavailable().isEmpty() ? "1" : form.maxUnavailable(),
                             form.minAvailable().isEmpty() ? "0" : form.minAvailable(),
                             false);
-                    Map<String, String> understood = Map.ofEntries(
-                            Map.entry("serviceChange", "group"),
-                            Map.entry("group", group.group()),
-                            Map.entry("kind", group.kind()),
-                            Map.entry("machines", String.join(", ", group.machines())),
-                            Map.entry(GroupLimits.MAX_UNAVAILABLE, form.maxUnavailable()),
-                            Map.entry(GroupLimits.MIN_AVAILABLE, form.minAvailable()));
-                    return put(fleet, submitted, understood, group);
+                    return put(fleet, submitted, group);
                 },
                 error -> page(fleet, stored, form, error));
     }
@@ -127,8 +125,7 @@ class GroupResource {
         GroupView stored = find(fleet, required(submitted, "group")).orElseThrow(NotFoundException::new);
         Edits.Group group = new Edits.Group(stored.group(), stored.kind(), stored.machines(), null, null, false);
         return Refusal.orForm(
-                () -> put(fleet, submitted, Map.of("serviceChange", "confirmation", "group", group.group()), group),
-                error -> page(fleet, stored, GroupForm.of(stored), error));
+                () -> put(fleet, submitted, group), error -> page(fleet, stored, GroupForm.of(stored), error));
     }
 
     @POST
@@ -137,11 +134,7 @@ class GroupResource {
     public Response remove(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         String group = required(submitted, "group");
         return changes.orSave(
-                fleet,
-                submitted,
-                Map.of("serviceChange", "removal", "group", group),
-                PreviewRequest.removeGroup(group),
-                () -> edits.removeGroup(fleet, group));
+                fleet, submitted, PreviewRequest.removeGroup(group), () -> edits.removeGroup(fleet, group));
     }
 
     /// A typed name as the fleet spells it, ignoring case as Windows does.
@@ -165,14 +158,9 @@ class GroupResource {
                 .toList();
     }
 
-    private Response put(
-            String fleet, MultivaluedMap<String, String> submitted, Map<String, String> understood, Edits.Group group) {
+    private Response put(String fleet, MultivaluedMap<String, String> submitted, Edits.Group group) {
         return changes.orSave(
-                fleet,
-                submitted,
-                understood,
-                PreviewRequest.setGroup(group),
-                () -> edits.putGroups(fleet, List.of(group)));
+                fleet, submitted, PreviewRequest.setGroup(group), () -> edits.putGroups(fleet, List.of(group)));
     }
 
     private Optional<GroupView> find(String fleet, String name) {

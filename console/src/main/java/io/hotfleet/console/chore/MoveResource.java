@@ -24,7 +24,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -86,11 +85,7 @@ class MoveResource {
                     String host = Address.required("/runsOn", form.host().isEmpty() ? form.newHost() : form.host());
                     Edits.Move move = new Edits.Move(List.of(machine), host);
                     return changes.orSave(
-                            fleet,
-                            submitted,
-                            Map.of("serviceChange", "move", "machine", machine, "host", host),
-                            PreviewRequest.editMachines(move),
-                            () -> edits.move(fleet, move));
+                            fleet, submitted, PreviewRequest.editMachines(move), () -> edits.move(fleet, move));
                 },
                 error -> page(fleet, form, error));
     }

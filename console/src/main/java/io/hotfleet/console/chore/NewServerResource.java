@@ -167,6 +167,9 @@ class NewServerResource {
                 .attribute("fleet", fleet, null)
                 .attribute("anyTime", String.valueOf(window == null), null)
                 .attribute("columns", TableChoices.ONLY, null)
+                // It may have the name of a retired one.
+                .attribute("overwriteEdits", "all", null)
+                .attribute("yes", "true", null)
                 .binaryFileUpload(
                         "files",
                         "form.csv",

@@ -7,7 +7,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import java.util.Map;
 
 /// Previews a change that begins on the page Services, and returns there once it is saved.
 @ApplicationScoped
@@ -18,17 +17,9 @@ class ServiceChanges {
         this.confirmations = confirmations;
     }
 
-    /// @param understood the form's fields as they will be saved. `serviceChange` chooses the preview's first sentence
-    Response orSave(
-            String fleet,
-            MultivaluedMap<String, String> submitted,
-            Map<String, String> understood,
-            PreviewRequest change,
-            Runnable write) {
-        MultivaluedMap<String, String> fields = new MultivaluedHashMap<>(understood);
-        if (submitted.containsKey("confirmed")) {
-            fields.putSingle("confirmed", "true");
-        }
+    Response orSave(String fleet, MultivaluedMap<String, String> submitted, PreviewRequest change, Runnable write) {
+        MultivaluedMap<String, String> fields = new MultivaluedHashMap<>(submitted);
+        fields.putSingle("fromServices", "true");
         return confirmations.orSave(fleet, fields, change, () -> {
             write.run();
             return Address.seeSaved("/fleets/{fleet}/services", fleet);

@@ -23,7 +23,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -74,15 +73,6 @@ class WitnessResource {
                 () -> changes.orSave(
                         fleet,
                         submitted,
-                        Map.of(
-                                "serviceChange",
-                                "witness",
-                                "cluster",
-                                cluster,
-                                "witness",
-                                kind,
-                                "host",
-                                witness.witnessHost()),
                         PreviewRequest.setWitness(cluster, witness),
                         () -> edits.witness(fleet, cluster, witness)),
                 error -> new WitnessPage(fleet, cluster, witness, WITNESSES, error));

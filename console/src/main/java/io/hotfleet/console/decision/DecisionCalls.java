@@ -1,8 +1,10 @@
 package io.hotfleet.console.decision;
 
 import io.hotfleet.api.FleetMap;
-import io.hotfleet.api.RolloutView;
 import io.hotfleet.console.session.AsViewer;
+import io.hotfleet.planner.month.AwaitedDecision;
+import io.hotfleet.planner.month.DecisionOption;
+import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -13,7 +15,7 @@ import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.jspecify.annotations.Nullable;
 
-/// What a decision reads and does in patch-service. Every change is idempotent.
+/// What a decision reads and does in patch-service. A repeated decision is refused, and changes nothing.
 @RegisterRestClient(configKey = "patch-service")
 @RegisterClientHeaders(AsViewer.class)
 @Repeated(service = "patch-service")
@@ -23,29 +25,16 @@ interface DecisionCalls {
     FleetMap map(@PathParam("fleet") String fleet);
 
     @GET
-    @Path("fleets/{fleet}/rollouts/{rollout}")
-    RolloutView rollout(@PathParam("fleet") String fleet, @PathParam("rollout") String rollout);
+    @Path("fleets/{fleet}/decisions")
+    Page<AwaitedDecision> awaited(@PathParam("fleet") String fleet, @QueryParam("alone") boolean alone);
 
     @POST
-    @Path("fleets/{fleet}/rollouts/{rollout}/updates/{kb}/undo")
-    void undo(
+    @Path("fleets/{fleet}/decisions/{rollout}")
+    void decide(
             @PathParam("fleet") String fleet,
             @PathParam("rollout") String rollout,
-            @PathParam("kb") String kb,
-            @QueryParam("reason") @Nullable String reason);
-
-    @POST
-    @Path("fleets/{fleet}/rollouts/{rollout}/cumulative")
-    void installCumulative(
-            @PathParam("fleet") String fleet,
-            @PathParam("rollout") String rollout,
-            @QueryParam("confirmed") @Nullable String fingerprint,
-            @QueryParam("reason") @Nullable String reason);
-
-    @POST
-    @Path("fleets/{fleet}/rollouts/{rollout}/resume")
-    void resume(
-            @PathParam("fleet") String fleet,
-            @PathParam("rollout") String rollout,
+            @QueryParam("choice") DecisionOption.Choice choice,
+            @QueryParam("alone") boolean alone,
+            @QueryParam("digest") String digest,
             @QueryParam("reason") @Nullable String reason);
 }

@@ -9,8 +9,9 @@ import io.hotfleet.domain.apply.ProtectionOutcome;
 import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
+import io.hotfleet.planner.month.AwaitedDecision;
+import io.hotfleet.planner.month.DecisionOption;
 import io.hotfleet.rest.client.CallRefused;
-import io.hotfleet.rest.client.ServiceUnavailable;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -22,7 +23,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
+import java.util.Objects;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -55,14 +57,12 @@ class DecisionResource {
             String fleet,
             Decision decision,
             Option option,
-            String digest,
             @Nullable ChangePreview effect,
             Rejection refusal,
             boolean outdated)
             implements TemplateInstance {}
 
-    /// @param error empty if the decision was no longer awaited, so that nothing was tried
-    record Unfinished(String fleet, Rejection error) implements TemplateInstance {}
+    record Decided(String fleet) implements TemplateInstance {}
 
     private record Chosen(Decision decision, Option option) {}
 
@@ -71,18 +71,20 @@ class DecisionResource {
     public TemplateInstance figures(@PathParam("fleet") String fleet) {
         List<Forecast> forecasts = new ArrayList<>();
         FleetMap map = calls.map(fleet);
-        Decision.awaited(map).ifPresent(decision -> {
+        Decision.all(map).stream().findFirst().ifPresent(decision -> {
             ProtectionOutcome unchanged = null;
             for (Option option : decision.options()) {
-                if (!option.steps().isEmpty()) {
+                if (option.needsAction()) {
                     ChangePreview effect = forecast(fleet, new Chosen(decision, option), forecasts.isEmpty());
                     forecasts.add(new Forecast(
                             slot(map, decision, option), effect == null ? null : effect.outcome(), effect == null));
                     unchanged = unchanged == null && effect != null ? effect.outcomeBefore() : unchanged;
                 }
             }
-            if (decision.options().contains(Option.WAIT)) {
-                forecasts.add(new Forecast(slot(map, decision, Option.WAIT), unchanged, false));
+            for (Option option : decision.options()) {
+                if (!option.needsAction()) {
+                    forecasts.add(new Forecast(slot(map, decision, option), unchanged, false));
+                }
             }
         });
         return new Figures(forecasts);
@@ -108,9 +110,7 @@ class DecisionResource {
             @PathParam("rollout") String rollout,
             @PathParam("choice") String choice,
             @RestQuery boolean alone) {
-        return find(calls.map(fleet), rollout, choice, alone)
-                .<TemplateInstance>map(chosen -> preview(fleet, chosen, false))
-                .orElseGet(() -> new Unfinished(fleet, Rejection.NONE));
+        return page(fleet, rollout, choice, alone, false);
     }
 
     @POST
@@ -121,43 +121,37 @@ class DecisionResource {
             @PathParam("choice") String choice,
             @RestQuery boolean alone,
             @RestForm @Nullable String digest,
-            @RestForm @Nullable String fingerprint,
             @RestForm @Nullable String reason) {
-        Chosen chosen = find(calls.map(fleet), rollout, choice, alone).orElse(null);
-        if (chosen == null) {
-            return conflict(new Unfinished(fleet, Rejection.NONE));
-        }
-        if (!chosen.decision().digest(chosen.option()).equals(digest)) {
-            return conflict(preview(fleet, chosen, true));
-        }
-        StepRunner runner = new StepRunner(calls, fleet, Address.orNull(fingerprint), Address.orNull(reason));
-        List<Step> steps = chosen.option().steps();
         try {
-            runner.run(steps.getFirst());
+            calls.decide(
+                    fleet,
+                    rollout,
+                    DecisionOption.Choice.valueOf(choice.toUpperCase(Locale.ROOT)),
+                    alone,
+                    Objects.requireNonNullElse(Address.orNull(digest), "none"),
+                    Address.orNull(reason));
         } catch (CallRefused refused) {
             if (Rejection.of(refused).problem().equals("preview-outdated")) {
-                return conflict(preview(fleet, chosen, true));
+                return conflict(page(fleet, rollout, choice, alone, true));
             }
             // Nothing has been done, and the usual error page says why.
             throw refused;
         }
-        try {
-            steps.stream().skip(1).forEach(runner::run);
-        } catch (CallRefused refused) {
-            return conflict(new Unfinished(fleet, Rejection.of(refused)));
-        } catch (ServiceUnavailable away) {
-            return conflict(new Unfinished(fleet, Rejection.of(away)));
-        }
         return Address.seeOther("/fleets/{fleet}", fleet);
     }
 
-    private static Optional<Chosen> find(FleetMap map, String rollout, String choice, boolean alone) {
-        return Decision.all(map).stream()
-                .filter(decision -> decision.rollout().id().equals(rollout))
+    private TemplateInstance page(String fleet, String rollout, String choice, boolean alone, boolean outdated) {
+        List<AwaitedDecision> awaited = calls.awaited(fleet, alone).items();
+        FleetMap map = calls.map(fleet);
+        return awaited.stream()
+                .filter(decision -> decision.rollout().equals(rollout))
+                .flatMap(decision -> Decision.of(decision, map).stream())
                 .flatMap(decision -> decision.options().stream()
                         .filter(option -> option.segment().equals(choice))
-                        .map(option -> new Chosen(decision, alone ? option.alone() : option)))
-                .findFirst();
+                        .map(option -> new Chosen(decision, option)))
+                .findFirst()
+                .<TemplateInstance>map(chosen -> preview(fleet, chosen, outdated))
+                .orElseGet(() -> new Decided(fleet));
     }
 
     private OptionPage preview(String fleet, Chosen chosen, boolean outdated) {
@@ -165,7 +159,7 @@ class DecisionResource {
         Rejection refusal = Rejection.NONE;
         try {
             effect = confirmations
-                    .effect(fleet, chosen.option().preview())
+                    .effect(fleet, chosen.option().offered().preview())
                     .map(whole -> withoutRepetitions(whole, chosen))
                     .orElseGet(Confirmations::unavailable);
         } catch (CallRefused refused) {
@@ -174,15 +168,15 @@ class DecisionResource {
             }
             refusal = Rejection.of(refused);
         }
-        String digest = chosen.decision().digest(chosen.option());
-        return new OptionPage(fleet, chosen.decision(), chosen.option(), digest, effect, refusal, outdated);
+
+        return new OptionPage(fleet, chosen.decision(), chosen.option(), effect, refusal, outdated);
     }
 
     /// The page says in its own words which products are released from the decision's evidence, and how many servers
     /// restart.
     private static ChangePreview withoutRepetitions(ChangePreview effect, Chosen chosen) {
-        boolean namesReleased = chosen.decision().situation() != Decision.Situation.SUSPECTED
-                && chosen.option().choice() != Option.Choice.RESUME;
+        boolean namesReleased = chosen.decision().situation() != AwaitedDecision.Situation.SUSPECTED
+                && chosen.option().choice() != DecisionOption.Choice.RESUME;
         return effect.withRisks(effect.risks().stream()
                 .filter(risk -> effect.outcome() == null || !risk.words().is(ExposureText.CUMULATIVE_RESTARTS))
                 .filter(risk -> !namesReleased || !endsSuspicion(risk.words()))

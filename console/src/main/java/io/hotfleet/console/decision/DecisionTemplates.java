@@ -3,7 +3,9 @@ package io.hotfleet.console.decision;
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.planner.month.AwaitedDecision;
 import io.hotfleet.planner.problem.ProblemKind;
+import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.wait.WaitCode;
 import io.quarkus.qute.TemplateExtension;
 import java.time.temporal.ChronoUnit;
@@ -42,15 +44,24 @@ final class DecisionTemplates {
                         map.freezes(),
                         map.unapproved(),
                         held,
-                        Decision.awaited(map).stream()
-                                .flatMap(decision -> decision.options().stream().map(decision::digest))
-                                .toList())
+                        map.awaited().stream().findFirst().map(decision -> situation(decision, map)))
+                .toString()
                 .hashCode();
+    }
+
+    /// With the failures and the harm that a resume accepts.
+    private static List<Object> situation(AwaitedDecision decision, FleetMap map) {
+        return List.of(
+                decision.options(),
+                Decision.find(decision.rollout(), map)
+                        .map(one -> List.of(one.failed(), one.unhealthy(), one.findings(), one.suspects())));
     }
 
     /// Whether the fleet's first page has a decision about it.
     static boolean awaitsDecision(RolloutView rollout) {
-        return SuspectedRollouts.isHaltedByItself(rollout);
+        boolean isHeldByItself = rollout.in(RolloutState.Name.HELD)
+                && (rollout.waitsFor(WaitCode.UNHEALTHY) || rollout.waitsFor(WaitCode.RETRY));
+        return rollout.in(RolloutState.Name.STOPPED) || isHeldByItself;
     }
 
     /// The same for the most urgent problem of an incident, with the others.

@@ -40,4 +40,10 @@ public final class Refusal {
                 .entity(form.apply(rejection).render())
                 .build();
     }
+
+    /// For a form that adds something. The services would replace what has that name.
+    public static ProblemException nameTaken(String field, String name) {
+        return ProblemException.invalid(
+                field, "'%s' already exists; choose another name, or edit that one".formatted(name));
+    }
 }

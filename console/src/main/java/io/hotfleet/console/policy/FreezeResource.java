@@ -1,9 +1,10 @@
 package io.hotfleet.console.policy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.preview.Confirmations;
-import io.hotfleet.planner.action.PreviewRequest;
+import io.hotfleet.domain.fleet.Freeze;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -14,6 +15,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestResponse;
 import org.jspecify.annotations.NullMarked;
@@ -36,12 +38,14 @@ class FreezeResource {
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response delete(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         String name = new Fields(submitted).required("freeze");
-        try (RestResponse<ObjectNode> current = policies.policy(fleet)) {
-            ObjectNode policy = current.getEntity();
-            policy.withArrayProperty("freezes")
-                    .removeIf(freeze -> freeze.path("name").asText().equals(name));
-            return confirmations.orSave(fleet, submitted, PreviewRequest.setPolicy(policy), () -> {
-                policies.putPolicy(fleet, current.getHeaderString(HttpHeaders.ETAG), policy);
+        try (RestResponse<Policy> current = policies.policy(fleet)) {
+            Policy present = current.getEntity();
+            List<Freeze> others = present.allFreezes().stream()
+                    .filter(freeze -> !freeze.name().equals(name))
+                    .toList();
+            PolicyRequest policy = PolicyRequest.of(present, present.with(PolicySetting.FREEZES, others));
+            return confirmations.orSave(fleet, submitted, policy.preview(), () -> {
+                policy.send(policies, fleet, current.getHeaderString(HttpHeaders.ETAG));
                 return Address.seeSaved("/fleets/{fleet}/schedules", fleet);
             });
         }

@@ -1,13 +1,11 @@
 package io.hotfleet.console.policy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.planner.action.PreviewRequest;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -52,8 +50,8 @@ class PaceResource {
 
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet) {
-        try (RestResponse<ObjectNode> current = policies.policy(fleet)) {
-            return page(fleet, Pace.of(json.convertValue(current.getEntity(), Policy.class)), false);
+        try (RestResponse<Policy> current = policies.policy(fleet)) {
+            return page(fleet, Pace.of(current.getEntity()), false);
         }
     }
 
@@ -61,7 +59,7 @@ class PaceResource {
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response save(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         Pace pace = Pace.parse(Objects.toString(submitted.getFirst("pace"), ""));
-        try (RestResponse<ObjectNode> current = policies.policy(fleet)) {
+        try (RestResponse<Policy> current = policies.policy(fleet)) {
             PacePage page = page(fleet, pace, true);
             // Otherwise a pilot that the user has not seen could restart on a weeknight.
             if (!page.seen().equals(submitted.getFirst("seen"))) {
@@ -73,9 +71,9 @@ class PaceResource {
                     .findFirst()
                     .orElseThrow()
                     .policy();
-            ObjectNode policy = PolicyRequest.of(json, current.getEntity(), chosen);
-            return confirmations.orSave(fleet, submitted, PreviewRequest.setPolicy(policy), () -> {
-                policies.putPolicy(fleet, current.getHeaderString(HttpHeaders.ETAG), policy);
+            PolicyRequest policy = PolicyRequest.of(current.getEntity(), chosen);
+            return confirmations.orSave(fleet, submitted, policy.preview(), () -> {
+                policy.send(policies, fleet, current.getHeaderString(HttpHeaders.ETAG));
                 return Address.seeSaved("/fleets/{fleet}/policy", fleet);
             });
         }

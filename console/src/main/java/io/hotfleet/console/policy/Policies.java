@@ -1,11 +1,11 @@
 package io.hotfleet.console.policy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.api.ClusterView;
 import io.hotfleet.api.FleetView;
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
@@ -15,6 +15,7 @@ import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.util.List;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
@@ -30,10 +31,9 @@ interface Policies {
     @GET
     FleetView fleet(@PathParam("fleet") String fleet);
 
-    /// As JSON, so that saving keeps the settings of a newer patch-service.
     @GET
     @Path("policy")
-    RestResponse<ObjectNode> policy(@PathParam("fleet") String fleet);
+    RestResponse<Policy> policy(@PathParam("fleet") String fleet);
 
     @GET
     @Path("paces")
@@ -42,7 +42,10 @@ interface Policies {
     @PUT
     @Path("policy")
     void putPolicy(
-            @PathParam("fleet") String fleet, @HeaderParam(HttpHeaders.IF_MATCH) String version, ObjectNode policy);
+            @PathParam("fleet") String fleet,
+            @HeaderParam(HttpHeaders.IF_MATCH) String version,
+            @QueryParam("reset") List<String> reset,
+            Policy policy);
 
     @GET
     @Path("clusters/{cluster}")

@@ -1,29 +1,34 @@
 package io.hotfleet.console.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.planner.action.PreviewRequest;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// The body that replaces a fleet's policy. The service keeps a field that a request omits, so a removed value is sent
-/// as null.
+/// The request that gives a fleet the policy which a form has made of its present one.
+///
+/// @param reset what the form has removed, which a request would otherwise keep
 @NullMarked
-final class PolicyRequest {
-    private PolicyRequest() {}
+record PolicyRequest(Policy policy, List<String> reset) {
 
-    /// @param read as the service sent it. The settings that this version lacks are sent back
-    static ObjectNode of(ObjectMapper json, ObjectNode read, Policy edited) {
-        ObjectNode known = json.valueToTree(json.convertValue(read, Policy.class));
-        ObjectNode body = json.valueToTree(edited);
-        nullRemoved(known, body);
-        for (JsonNode before : known.path("rings")) {
-            body.path("rings").forEach(ring -> nullRemoved(before, (ObjectNode) ring));
-        }
-        return read.deepCopy().setAll(body);
+    /// The rings are always sent whole, because the form may have removed a field of one.
+    static PolicyRequest of(Policy present, Policy edited) {
+        return new PolicyRequest(
+                edited,
+                PolicySetting.ALL.stream()
+                        .filter(setting -> setting == PolicySetting.RINGS
+                                || (setting.setIn(present) != null && setting.setIn(edited) == null))
+                        .map(PolicySetting::field)
+                        .toList());
     }
 
-    private static void nullRemoved(JsonNode before, ObjectNode after) {
-        before.fieldNames().forEachRemaining(field -> after.putIfAbsent(field, after.nullNode()));
+    PreviewRequest preview() {
+        return PreviewRequest.setPolicy(policy, reset);
+    }
+
+    /// @param version that of the policy which the form has shown
+    void send(Policies policies, String fleet, String version) {
+        policies.putPolicy(fleet, version, reset, policy);
     }
 }

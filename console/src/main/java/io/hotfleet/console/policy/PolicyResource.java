@@ -1,7 +1,5 @@
 package io.hotfleet.console.policy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.console.map.Maps;
 import io.hotfleet.console.page.Address;
@@ -11,7 +9,6 @@ import io.hotfleet.console.page.Trouble;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.planner.action.PreviewRequest;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -44,14 +41,11 @@ class PolicyResource {
 
     private final Policies policies;
     private final Maps maps;
-    private final ObjectMapper json;
     private final Confirmations confirmations;
 
-    PolicyResource(
-            @RestClient Policies policies, @RestClient Maps maps, ObjectMapper json, Confirmations confirmations) {
+    PolicyResource(@RestClient Policies policies, @RestClient Maps maps, Confirmations confirmations) {
         this.confirmations = confirmations;
         this.maps = maps;
-        this.json = json;
         this.policies = policies;
     }
 
@@ -81,8 +75,8 @@ class PolicyResource {
 
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery boolean saved) {
-        try (RestResponse<ObjectNode> policy = policies.policy(fleet)) {
-            Policy current = json.convertValue(policy.getEntity(), Policy.class);
+        try (RestResponse<Policy> policy = policies.policy(fleet)) {
+            Policy current = policy.getEntity();
             return new PolicyPage(
                     fleet,
                     PolicyForm.of(current, policy.getHeaderString(HttpHeaders.ETAG)),
@@ -129,11 +123,11 @@ class PolicyResource {
     }
 
     private Response put(String fleet, PolicyForm form, MultivaluedMap<String, String> submitted) {
-        try (RestResponse<ObjectNode> current = policies.policy(fleet)) {
-            ObjectNode read = current.getEntity();
-            ObjectNode policy = PolicyRequest.of(json, read, form.appliedTo(json.convertValue(read, Policy.class)));
-            return confirmations.orSave(fleet, submitted, PreviewRequest.setPolicy(policy), () -> {
-                policies.putPolicy(fleet, form.version(), policy);
+        try (RestResponse<Policy> current = policies.policy(fleet)) {
+            Policy read = current.getEntity();
+            PolicyRequest policy = PolicyRequest.of(read, form.appliedTo(read));
+            return confirmations.orSave(fleet, submitted, policy.preview(), () -> {
+                policy.send(policies, fleet, form.version());
                 return Address.seeSaved("/fleets/{fleet}/policy", fleet);
             });
         }

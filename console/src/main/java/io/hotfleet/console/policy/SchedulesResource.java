@@ -1,13 +1,10 @@
 package io.hotfleet.console.policy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.Refusal;
 import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.planner.action.PreviewRequest;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -30,13 +27,11 @@ import org.jboss.resteasy.reactive.RestResponse;
 @RunOnVirtualThread
 class SchedulesResource {
     private final Policies policies;
-    private final ObjectMapper json;
     private final Confirmations confirmations;
 
-    SchedulesResource(@RestClient Policies policies, ObjectMapper json, Confirmations confirmations) {
+    SchedulesResource(@RestClient Policies policies, Confirmations confirmations) {
         this.confirmations = confirmations;
         this.policies = policies;
-        this.json = json;
     }
 
     record SchedulesPage(String fleet, SchedulesForm form, Openings openings, boolean saved, Rejection error)
@@ -44,8 +39,8 @@ class SchedulesResource {
 
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery boolean saved) {
-        try (RestResponse<ObjectNode> current = policies.policy(fleet)) {
-            Policy policy = json.convertValue(current.getEntity(), Policy.class);
+        try (RestResponse<Policy> current = policies.policy(fleet)) {
+            Policy policy = current.getEntity();
             return new SchedulesPage(
                     fleet,
                     SchedulesForm.of(policy, current.getHeaderString(HttpHeaders.ETAG)),
@@ -59,9 +54,8 @@ class SchedulesResource {
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response save(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         SchedulesForm form = SchedulesForm.of(new Fields(submitted));
-        try (RestResponse<ObjectNode> current = policies.policy(fleet)) {
-            ObjectNode read = current.getEntity();
-            Policy before = json.convertValue(read, Policy.class);
+        try (RestResponse<Policy> current = policies.policy(fleet)) {
+            Policy before = current.getEntity();
             return Refusal.orForm(
                     () -> {
                         Policy policy = form.appliedTo(before);
@@ -73,9 +67,9 @@ class SchedulesResource {
                                             MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
                                     .build();
                         }
-                        ObjectNode body = PolicyRequest.of(json, read, policy);
-                        return confirmations.orSave(fleet, submitted, PreviewRequest.setPolicy(body), () -> {
-                            policies.putPolicy(fleet, form.version(), body);
+                        PolicyRequest body = PolicyRequest.of(before, policy);
+                        return confirmations.orSave(fleet, submitted, body.preview(), () -> {
+                            body.send(policies, fleet, form.version());
                             return Address.seeSaved("/fleets/{fleet}/schedules", fleet);
                         });
                     },

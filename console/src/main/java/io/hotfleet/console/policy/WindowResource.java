@@ -1,6 +1,5 @@
 package io.hotfleet.console.policy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.api.ClusterView;
 import io.hotfleet.api.MachineRow;
 import io.hotfleet.console.fleet.Inventory;
@@ -9,7 +8,6 @@ import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.Refusal;
 import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.Confirmations;
-import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.rest.Page;
@@ -44,17 +42,14 @@ class WindowResource {
     private final Policies policies;
     private final Rollouts rollouts;
     private final Inventory inventory;
-    private final ObjectMapper json;
     private final Confirmations confirmations;
 
     WindowResource(
             @RestClient Policies policies,
             @RestClient Rollouts rollouts,
             @RestClient Inventory inventory,
-            ObjectMapper json,
             Confirmations confirmations) {
         this.confirmations = confirmations;
-        this.json = json;
         this.policies = policies;
         this.rollouts = rollouts;
         this.inventory = inventory;
@@ -175,9 +170,7 @@ class WindowResource {
 
     private Openings openings(String fleet) {
         try (var policy = policies.policy(fleet)) {
-            return new Openings(
-                    json.convertValue(policy.getEntity(), Policy.class),
-                    policies.fleet(fleet).at());
+            return new Openings(policy.getEntity(), policies.fleet(fleet).at());
         }
     }
 

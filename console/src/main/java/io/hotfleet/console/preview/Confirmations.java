@@ -11,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 public class Confirmations {
     private static final Set<Integer> NO_PREVIEW_NOW = Set.of(413, 429, 500, 503);
     private static final int NOT_FOUND = 404;
+    private static final String CONFIRMED = "confirmed";
 
     private final Previews previews;
     private final Viewer viewer;
@@ -34,33 +36,54 @@ public class Confirmations {
 
     /// @param action as the preview's request names it
     /// @param subject the hold, machine, cluster or group that it changes; empty if it names none
+    /// @param outdated whether the fleet has changed since the preview that the viewer has confirmed
     record ChangePage(
-            String fleet, String action, String subject, ChangePreview effect, Map<String, List<String>> fields)
+            String fleet,
+            String action,
+            String subject,
+            ChangePreview effect,
+            Map<String, List<String>> fields,
+            boolean outdated)
             implements TemplateInstance {}
 
     /// @param save also runs at once if the viewer may not make the change, and reports that
     /// @throws CallRefused if the change is invalid
     public Response orSave(
             String fleet, MultivaluedMap<String, String> submitted, PreviewRequest change, Supplier<Response> save) {
-        if (submitted.containsKey("confirmed") || !viewer.operates()) {
+        boolean isConfirmed = submitted.containsKey(CONFIRMED);
+        if (!viewer.operates() || (isConfirmed && isCurrent(fleet, change, submitted.getFirst(CONFIRMED)))) {
             return save.get();
         }
+        Map<String, List<String>> fields = new LinkedHashMap<>(submitted);
+        fields.remove(CONFIRMED);
         String action = String.valueOf(change.body().get("action"));
         String subject = String.valueOf(change.body().getOrDefault("name", ""));
         return effect(fleet, change)
                 .map(effect -> Response.ok(
-                                new ChangePage(fleet, action, subject, effect, submitted).render(),
+                                new ChangePage(fleet, action, subject, effect, fields, isConfirmed).render(),
                                 MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
                         .build())
                 .orElseGet(save);
     }
 
-    /// Empty if patch-service is too old for previews, or lacks what the change names. A preview that fails says so.
+    /// @param shown the fingerprint of the confirmed preview, or `true` if that had none
+    private boolean isCurrent(String fleet, PreviewRequest change, String shown) {
+        return shown.equals("true")
+                || effect(fleet, change, /* withoutPlans= */ true)
+                        .map(now -> shown.equals(now.fingerprint()))
+                        .orElse(true);
+    }
+
+    /// Empty if patch-service lacks what the change names. A preview that fails says so.
     ///
     /// @throws CallRefused if the change is invalid
     public Optional<ChangePreview> effect(String fleet, PreviewRequest change) {
+        return effect(fleet, change, /* withoutPlans= */ false);
+    }
+
+    private Optional<ChangePreview> effect(String fleet, PreviewRequest change, boolean withoutPlans) {
         try {
-            return Optional.of(previews.preview(fleet, change.body()));
+            return Optional.of(previews.preview(fleet, withoutPlans, change.body()));
         } catch (ServiceUnavailable away) {
             return Optional.of(unavailable());
         } catch (CallRefused refused) {

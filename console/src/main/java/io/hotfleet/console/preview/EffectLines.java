@@ -1,6 +1,7 @@
 package io.hotfleet.console.preview;
 
 import io.hotfleet.domain.apply.ChangePreview;
+import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.CommonText;
@@ -44,6 +45,10 @@ final class EffectLines {
     static boolean changesOutcome(ChangePreview effect) {
         return effect.outcome() != null
                 && (!effect.moves().isEmpty() || !Objects.equals(effect.outcome(), effect.outcomeBefore()));
+    }
+
+    static boolean confirmsGroup(ChangePreview effect) {
+        return effect.changes().stream().anyMatch(change -> GroupLimits.PROPOSED.equals(change.field()));
     }
 
     /// The failures and findings that a resume accepts, which share one line.

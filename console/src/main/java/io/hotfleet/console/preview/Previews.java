@@ -6,6 +6,7 @@ import io.hotfleet.rest.client.Repeated;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import java.util.Map;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
@@ -16,5 +17,8 @@ import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 interface Previews {
     @POST
     @Path("fleets/{fleet}/change-preview")
-    ChangePreview preview(@PathParam("fleet") String fleet, Map<String, Object> change);
+    ChangePreview preview(
+            @PathParam("fleet") String fleet,
+            @QueryParam("withoutPlans") boolean withoutPlans,
+            Map<String, Object> change);
 }

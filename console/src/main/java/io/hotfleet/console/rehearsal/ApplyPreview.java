@@ -4,24 +4,22 @@ import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.apply.ChangeWords;
-import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
-import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// A dry run of `apply`, arranged for reading.
 ///
 /// @param listed the changes without the dozen facts that an answer about hotpatching sets for an upgraded server
+/// @param renamed the user's answers so far, each such as `OLD=NEW`
 @NullMarked
-public record ApplyPreview(ApplyResult result, List<Change> listed) {
+public record ApplyPreview(ApplyResult result, List<Change> listed, List<String> renamed) {
     private static final Set<DiagnosticCode> LEAVING_OUT = Set.of(
             DiagnosticCode.ROWS_LEFT_OUT,
             DiagnosticCode.NOT_WINDOWS,
@@ -31,34 +29,12 @@ public record ApplyPreview(ApplyResult result, List<Change> listed) {
             DiagnosticCode.AZURE_LOCAL_HOST);
 
     /// @param key changes with the words, so that a confirmation covers only what was shown
-    public record Risk(String key, Message words) {
+    public record Risk(String key, Message words) {}
 
-        /// Whether it goes away if the user keeps the change that it would revert.
-        public boolean avoidable() {
-            return words.arguments().contains(ChangeText.NOTE_EDIT_REVERTED.of());
-        }
-    }
-
-    /// @param code such as `MACHINE_ADD`
-    public record Difference(
-            String code,
-            Change change,
-            @Nullable Message words,
-            @Nullable Message openings) {
-
-        /// The host or site of a new machine is part of its addition, like its window.
-        private boolean onlyPlaces(List<String> added) {
-            return Stream.of(Placement.Kind.values())
-                            .anyMatch(kind -> kind.field().equals(change.field()))
-                    && change.count() == change.names().size()
-                    && added.containsAll(change.names());
-        }
-
-        private boolean isBookkeeping() {
-            return words != null
-                    && (words.is(ChangeText.RING_MEMBERS_DIFFER) || words.is(ChangeText.TABLE_FINDINGS_DIFFER));
-        }
-    }
+    /// A member of a group that leaves the fleet, and the new machines that may be the same server.
+    ///
+    /// @param chosen empty if none is
+    public record Succession(String former, List<String> candidates, String chosen) {}
 
     public List<Risk> risks() {
         return result.review().risks().stream()
@@ -69,23 +45,34 @@ public record ApplyPreview(ApplyResult result, List<Change> listed) {
                 .toList();
     }
 
-    /// Without what only records the changes of machines, unless nothing else changes.
-    public List<Difference> differences() {
-        List<Difference> all = listed.stream()
-                .map(change -> new Difference(
-                        change.subject() + "_" + change.action(),
-                        change,
-                        ChangeWords.of(change, result.review()).orElse(null),
-                        ChangeWords.openings(change, result.at()).orElse(null)))
+    /// Without what the fleet only remembers of the tables' rows, unless nothing else changes.
+    public List<Change> differences() {
+        List<Change> own = listed.stream()
+                .filter(change -> change.subject() != Change.Subject.POLICY || change.hasValues())
                 .toList();
-        List<String> added = all.stream()
-                .filter(one -> one.code().equals("MACHINE_ADD"))
-                .flatMap(one -> one.change().names().stream())
+        return own.stream().anyMatch(change -> change.action().writes()) ? own : listed;
+    }
+
+    /// Null unless the change sets a window.
+    public @Nullable Message openings(Change change) {
+        return ChangeWords.openings(change, result.at()).orElse(null);
+    }
+
+    public List<Succession> successions() {
+        List<String> added = listed.stream()
+                .filter(Change::addsMachines)
+                .flatMap(change -> change.names().stream())
                 .toList();
-        List<Difference> own = all.stream()
-                .filter(one -> !one.isBookkeeping() && !one.onlyPlaces(added))
+        return result.review().leavingMembers().stream()
+                .filter(_ -> !added.isEmpty())
+                .map(former -> new Succession(
+                        former,
+                        added,
+                        added.stream()
+                                .filter(name -> renamed.contains(former + "=" + name))
+                                .findAny()
+                                .orElse("")))
                 .toList();
-        return own.stream().anyMatch(one -> one.change().action().writes()) ? own : all;
     }
 
     /// Whether the effect on the plan says enough, so that the rings and the next updates can be folded.

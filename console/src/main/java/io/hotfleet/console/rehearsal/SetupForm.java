@@ -105,9 +105,21 @@ public final class SetupForm {
     @RestForm
     public List<String> accepted = List.of();
 
-    /// The conflicts in which the change made in the console stays.
+    /// The conflicts that were shown.
+    @RestForm
+    public List<String> shownEdits = List.of();
+
+    /// Those of them in which the change made in the console stays.
     @RestForm
     public List<String> keepEdits = List.of();
+
+    /// Each such as `OLD=NEW`, or empty.
+    @RestForm
+    public List<String> renamed = List.of();
+
+    /// That of the preview which the user has seen.
+    @RestForm
+    public @Nullable String fingerprint;
 
     /// For each cluster `NAME=KIND`, followed by the server of its file share if one is entered.
     @RestForm
@@ -168,7 +180,10 @@ public final class SetupForm {
                 .attribute("anyTime", String.valueOf(anyTime), null)
                 .attribute("dryRun", String.valueOf(dryRun), null);
         ChoiceParts.add(parts, further);
-        keepEdits.forEach(id -> parts.attribute("keepEdits", id, null));
+        shownEdits.forEach(id -> parts.attribute(keepEdits.contains(id) ? "keepEdits" : "overwriteEdits", id, null));
+        renamed.stream()
+                .filter(pair -> prune && !pair.isEmpty())
+                .forEach(pair -> parts.attribute("renamed", pair, null));
         return parts;
     }
 

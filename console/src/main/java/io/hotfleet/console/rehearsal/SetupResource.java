@@ -108,7 +108,7 @@ class SetupResource {
 
     /// @param answered the files with the answers about the fleet
     /// @param refused why the files cannot be applied under this name
-    /// @param unconfirmed whether the user wanted to apply, but had not confirmed every risk of this preview
+    /// @param unconfirmed whether the user wanted to apply, but had not seen this preview or confirmed its risks
     record PreviewStep(
             Upload upload,
             SetupProposal answered,
@@ -198,11 +198,14 @@ class SetupResource {
         ApplyResult preview = newServers.choices().isEmpty()
                 ? withGroups
                 : patch.apply(form.apply(upload.fleet(), proposal, answers, true));
-        ApplyPreview shown = new ApplyPreview(preview, withGroups.changes());
-        if (!applies || !shown.isConfirmedBy(form.accepted)) {
+        ApplyPreview shown = new ApplyPreview(preview, withGroups.changes(), form.renamed);
+        String fingerprint = preview.review().fingerprint();
+        boolean wasShown = preview.created() || fingerprint.equals(form.fingerprint);
+        if (!applies || !wasShown || !shown.isConfirmedBy(form.accepted)) {
             return page(new PreviewStep(upload, proposal, shown, newServers, groups, Rejection.NONE, applies));
         }
-        ApplyResult applied = patch.apply(form.apply(upload.fleet(), proposal, answers, false));
+        ApplyResult applied = patch.apply(
+                form.apply(upload.fleet(), proposal, answers, false).attribute("fingerprint", fingerprint, null));
         // New servers need agents, and perhaps still an answer about hotpatching.
         boolean needsSetup = applied.created()
                 || !applied.unanswered().isEmpty()

@@ -8,6 +8,7 @@ import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
+import io.hotfleet.planner.month.AwaitedDecision;
 import io.hotfleet.planner.progress.MachineState;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param scenario whether the fleet is a scenario, whose verdict node-simulator has
 /// @param freezes those that are in force
 /// @param firstMonth that of its first monthly report
+/// @param awaited the decisions that it awaits, the most urgent first. Their options have no digests
 public record FleetMap(
         @Schema(ref = "FleetId") String fleet,
         Instant at,
@@ -47,7 +49,8 @@ public record FleetMap(
         boolean scenario,
         ProtectionTotals protection,
         List<Freeze> freezes,
-        YearMonth firstMonth) {
+        YearMonth firstMonth,
+        List<AwaitedDecision> awaited) {
 
     public FleetMap with(Tonight planned) {
         return new FleetMap(
@@ -67,7 +70,8 @@ public record FleetMap(
                 scenario,
                 protection,
                 freezes,
-                firstMonth);
+                firstMonth,
+                awaited);
     }
 
     /// The month whose update protects a server. It lasts from its Patch Tuesday to the next.

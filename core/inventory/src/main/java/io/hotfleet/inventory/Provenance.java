@@ -32,19 +32,21 @@ public record Provenance(
             Map.of(),
             Map.of(),
             Set.of(),
-            new Stated(true, Set.of(), Set.of(), Set.of(), Map.of()),
+            new Stated(true, Set.of(), Set.of(), Set.of(), Map.of(), Map.of()),
             List.of());
 
     /// The sets name the clusters for which a file states that setting. The others have its default.
     ///
     /// @param fleetFile false if all files are tables or exports
     /// @param outsideShares by cluster, the server of its file-share witness if that is not in the fleet
+    /// @param lines by field, the members for which a fleet file states it; `*` stands for all
     public record Stated(
             boolean fleetFile,
             Set<String> witnesses,
             Set<String> roles,
             Set<String> votes,
-            Map<String, String> outsideShares) {}
+            Map<String, String> outsideShares,
+            Map<String, Set<String>> lines) {}
 
     public Target target(String machine) {
         Target known = inAzure.get(machine);

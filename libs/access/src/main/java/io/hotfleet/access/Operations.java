@@ -139,6 +139,8 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/map viewer
             GET    /api/v1/fleets/{fleet}/map/outlook viewer
             GET    /api/v1/fleets/{fleet}/problems viewer
+            GET    /api/v1/fleets/{fleet}/decisions viewer
+            POST   /api/v1/fleets/{fleet}/decisions/{rollout} operator
             GET    /api/v1/fleets/{fleet}/months/{month}/preview operator
             POST   /api/v1/fleets/{fleet}/months/{month}/approve operator
             POST   /api/v1/fleets/{fleet}/months/{month}/acknowledge operator

@@ -6,7 +6,6 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.rest.ProblemException;
 import java.time.YearMonth;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What a caller asks of `apply`, validated.
@@ -22,7 +21,7 @@ public record ApplyRequest(
         boolean anyTime,
         @Nullable Long seed,
         @Nullable Simulation simulation,
-        List<String> keepEdits) {
+        Consent consent) {
 
     public ApplyRequest(
             List<Source> files,
@@ -32,7 +31,7 @@ public record ApplyRequest(
             boolean anyTime,
             @Nullable Long seed,
             @Nullable Simulation simulation) {
-        this(files, fleet, dryRun, prune, anyTime, seed, simulation, List.of());
+        this(files, fleet, dryRun, prune, anyTime, seed, simulation, Consent.NONE);
     }
 
     /// @param from null to derive it from the installed updates
@@ -61,11 +60,11 @@ public record ApplyRequest(
                 flag("anyTime", form.anyTime),
                 seed == null ? defaultSeed : seed(seed),
                 simulation,
-                Objects.requireNonNullElse(form.keepEdits, List.of()));
+                Consent.of(form));
     }
 
     public ApplyRequest asDryRun() {
-        return new ApplyRequest(files, fleet, true, prune, anyTime, seed, simulation, keepEdits);
+        return new ApplyRequest(files, fleet, true, prune, anyTime, seed, simulation, consent);
     }
 
     private static Long seed(String text) {

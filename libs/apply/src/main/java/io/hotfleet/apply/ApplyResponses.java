@@ -45,8 +45,12 @@ public final class ApplyResponses {
 
     /// Passes on the refusal of another service.
     public static ProblemException problem(CallRefused refused) {
-        for (ProblemType kept :
-                List.of(ProblemType.MACHINE_BUSY, ProblemType.EDITED_AT_ONCE, ProblemType.FLEET_INVALID)) {
+        for (ProblemType kept : List.of(
+                ProblemType.MACHINE_BUSY,
+                ProblemType.EDITED_AT_ONCE,
+                ProblemType.FLEET_INVALID,
+                ProblemType.CONFIRMATION_REQUIRED,
+                ProblemType.PREVIEW_OUTDATED)) {
             if (kept.urn().equals(refused.type())) {
                 return new ProblemException(kept, refused.detail());
             }

@@ -26,8 +26,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The result of `apply` as text. Risks and changes never move behind the [Fold].
@@ -35,6 +35,7 @@ public final class ApplyText {
 
     private static final int NAMES_SHOWN_MAX = 3;
     private static final int GROUPS_SHOWN_MAX = 10;
+    private static final int EDITS_SHOWN_MAX = 20;
 
     /// More updates than this are cut to the first `NEXT_SHOWN`.
     private static final int NEXT_MAX = 8;
@@ -68,9 +69,23 @@ public final class ApplyText {
         result.changes().stream()
                 .filter(change -> !(result.created() && change.action() == Change.Action.ADD))
                 .forEach(change -> {
-                    lines.add("  " + change(change, result.review()));
+                    lines.add("  " + change(change));
                     ChangeWords.openings(change, result.at()).ifPresent(next -> lines.add("    " + words(next)));
                 });
+        edits(
+                lines,
+                result,
+                true,
+                "These stay as they are. To take the value of the files, add --overwrite-edit NAME:");
+        if (result.dryRun()) {
+            edits(lines, result, false, "The files replace these. To keep one, add --keep-edit NAME:");
+            result.review().leavingMembers().stream()
+                    .findFirst()
+                    .filter(_ -> result.changes().stream().anyMatch(Change::addsMachines))
+                    .ifPresent(member -> lines.add(
+                            "\nIf a new machine takes the place of one that leaves, --renamed %s=NEW puts it into the same groups."
+                                    .formatted(member)));
+        }
         ChangePreview effect = result.review().effect();
         if (effect != null) {
             lines.add("\nEffect on the plan:");
@@ -204,43 +219,71 @@ public final class ApplyText {
         return message.text(Locale.ENGLISH, zone == null ? ZoneOffset.UTC : zone);
     }
 
-    private String change(Change change, Review review) {
+    private void edits(List<String> lines, ApplyResult result, boolean kept, String heading) {
+        List<Review.Conflict> conflicts = result.review().conflicts().stream()
+                .filter(conflict -> conflict.kept() == kept)
+                .toList();
+        if (conflicts.isEmpty()) {
+            return;
+        }
+        lines.add("\n" + heading);
+        conflicts.stream()
+                .limit(EDITS_SHOWN_MAX)
+                .forEach(conflict -> lines.add("  %s  %s"
+                        .formatted(conflict.id(), words(conflict.subject().words()))));
+        if (conflicts.size() > EDITS_SHOWN_MAX) {
+            lines.add("  and %d more, which --json lists".formatted(conflicts.size() - EDITS_SHOWN_MAX));
+        }
+    }
+
+    private String change(Change change) {
+        if (change.subject() == Change.Subject.POLICY) {
+            return ofPolicy(change);
+        }
         String subject = change.subject().name().toLowerCase(Locale.ROOT);
+        int namesMax = "ring".equals(change.field()) ? Change.NAMES_MAX : NAMES_SHOWN_MAX;
         String which = change.names().isEmpty()
                 ? subject
                 : "%s (%s)"
-                        .formatted(
-                                counted(change.count(), subject),
-                                names(
-                                        change.names(),
-                                        change.count(),
-                                        "ring".equals(change.field()) ? Change.NAMES_MAX : NAMES_SHOWN_MAX));
-        boolean isFact = change.subject() == Change.Subject.MACHINE
-                && change.field() != null
-                && Fact.named(change.field()) != null;
-        String from = Objects.toString(change.from(), isFact ? Facts.UNKNOWN : "none");
-        String to = Objects.toString(change.to(), isFact ? Facts.UNKNOWN : "none");
-        boolean various = change.from() == null && change.to() == null;
-        // Plain values keep the spelling of a fleet file.
-        if (change.subject() == Change.Subject.POLICY
-                && Stream.of(from, to).anyMatch(value -> value.startsWith("[") || value.startsWith("{"))) {
-            return "~ policy: " + words(ChangeWords.of(change, review).orElseThrow());
-        }
+                        .formatted(counted(change.count(), subject), names(change.names(), change.count(), namesMax));
+        String from = value(change, change.from(), change::oldValue);
+        String to = value(change, change.to(), change::newValue);
         if (change.action() == Change.Action.KEEP && "cluster".equals(change.field())) {
             return "= %s: still in the cluster, although the files omit that; --prune takes them out".formatted(which);
         }
         return switch (change.action()) {
             case ADD -> "+ " + which;
             case REMOVE -> "- " + which;
-            case CHANGE -> "~ %s: %s%s".formatted(which, change.field(), various ? "" : " " + from + " -> " + to);
+            case CHANGE ->
+                "~ %s: %s%s".formatted(which, change.field(), change.hasValues() ? " " + from + " -> " + to : "");
             case KEEP ->
-                change.subject() == Change.Subject.POLICY
-                        ? "= policy: %s stays %s, because the files omit it; to change it, state `%s: %s`"
-                                .formatted(change.field(), from, change.field(), to)
-                        : "= %s: %s stays as reported%s"
-                                .formatted(which, change.field(), various ? "" : ", " + from + "; the files say " + to);
+                "= %s: %s stays as reported%s"
+                        .formatted(
+                                which, change.field(), change.hasValues() ? ", " + from + "; the files say " + to : "");
             case EXTRA -> "? %s: not in the files, but still in the fleet; --prune removes them".formatted(which);
         };
+    }
+
+    /// Apart from windows, values keep the spelling of a fleet file.
+    private String value(Change change, @Nullable String text, Supplier<Message> inWords) {
+        if ("window".equals(change.field())) {
+            return words(inWords.get());
+        }
+        boolean isFact = change.subject() == Change.Subject.MACHINE
+                && change.field() != null
+                && Fact.named(change.field()) != null;
+        return Objects.toString(text, isFact ? Facts.UNKNOWN : "none");
+    }
+
+    private String ofPolicy(Change change) {
+        if (change.action() == Change.Action.KEEP) {
+            return "= policy: %s stays %s, because the files omit it; to change it, state `%s: %s`"
+                    .formatted(change.field(), change.from(), change.field(), change.to());
+        }
+        String setting = words(change.setting());
+        return change.hasValues()
+                ? "~ policy: %s: %s -> %s".formatted(setting, words(change.oldValue()), words(change.newValue()))
+                : "~ policy: " + setting;
     }
 
     private static boolean isAlwaysShown(NextUpdate next, ApplyResult result) {
@@ -330,6 +373,7 @@ public final class ApplyText {
         FleetPause pause = result.paused();
         if (result.dryRun()) {
             return "This was a dry run: nothing was changed. "
+                    + (result.review().risks().isEmpty() ? "" : "Applying it needs a confirmation, or --yes. ")
                     + (result.created()
                             ? "The fleet would start paused."
                             : pause == null ? "The fleet is running." : "The fleet is " + pause.text() + ".");

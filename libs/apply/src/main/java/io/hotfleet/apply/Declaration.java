@@ -1,6 +1,7 @@
 package io.hotfleet.apply;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.LimitsBody;
@@ -17,13 +18,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the files state about a live fleet, as patch-service takes it.
 ///
 /// @param simulation null for real machines
-/// @param partial whether everything that it omits keeps its live value
+/// @param partial whether it comes from tables and exports alone
+/// @param lines see [Provenance.Stated#lines]
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RegisterForReflection(registerFullHierarchy = true)
 public record Declaration(
@@ -33,7 +36,8 @@ public record Declaration(
         @Nullable Simulation simulation,
         Members members,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean partial,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keepEdits) {
+        Map<String, Set<String>> lines,
+        @JsonUnwrapped Consent consent) {
     /// @param at what the clock shows when the fleet is created
     /// @param until the end of a scenario; null for a fleet whose clock runs by itself
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -58,11 +62,12 @@ public record Declaration(
                 new Simulation(free.at(), free.releases(), end, false),
                 members,
                 partial,
-                keepEdits);
+                lines,
+                consent);
     }
 
-    Declaration keeping(List<String> edits) {
-        return new Declaration(seed, policy, assumptions, simulation, members, partial, edits);
+    Declaration with(Consent given) {
+        return new Declaration(seed, policy, assumptions, simulation, members, partial, lines, given);
     }
 
     /// The same simulated fleet with a clock that waits for every decision.
@@ -75,7 +80,8 @@ public record Declaration(
                 new Simulation(free.at(), free.releases(), null, true),
                 members,
                 partial,
-                keepEdits);
+                lines,
+                consent);
     }
 
     public record Members(List<StatedCluster> clusters, List<Machines> machines, List<Group> groups) {}

@@ -255,17 +255,18 @@ public record DeclaredFleet(
                         fleet.clusters().stream()
                                 .map(cluster -> Declaration.StatedCluster.of(
                                         cluster, fleet.provenance().stated()))
-                                .map(cluster -> partial
-                                        ? cluster.withoutDefaults(
-                                                fleet.provenance().stated())
-                                        : cluster)
+                                .map(cluster -> newFleet
+                                        ? cluster
+                                        : cluster.withoutDefaults(
+                                                fleet.provenance().stated()))
                                 .toList(),
                         groups.entrySet().stream()
                                 .map(group -> group.getKey().of(group.getValue()))
                                 .toList(),
                         fleet.groups().stream().map(Declaration.Group::of).toList()),
                 partial,
-                List.of());
+                fleet.provenance().stated().lines(),
+                Consent.NONE);
     }
 
     private record Settings(

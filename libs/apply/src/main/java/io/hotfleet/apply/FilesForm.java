@@ -43,4 +43,19 @@ public class FilesForm {
     /// The conflicts in which a change made in the console or the API stays, each such as `ring:APP01`.
     @RestForm
     public @Nullable List<String> keepEdits;
+
+    /// The conflicts in which the files win, although they have not changed.
+    @RestForm
+    public @Nullable List<String> overwriteEdits;
+
+    /// Each such as `OLD=NEW`.
+    @RestForm
+    public @Nullable List<String> renamed;
+
+    @RestForm
+    @Schema(implementation = boolean.class)
+    public @Nullable String yes;
+
+    @RestForm
+    public @Nullable String fingerprint;
 }

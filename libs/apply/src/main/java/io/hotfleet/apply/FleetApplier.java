@@ -8,7 +8,6 @@ import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.domain.apply.GroupProposal;
-import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
@@ -161,7 +160,7 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                 : simulated(files, catalogue, live, simulation);
         Declaration declaration = declared.declaration(
                         seed, simulation == null ? List.of() : simulation.releases(), live == null)
-                .keeping(request.keepEdits());
+                .with(request.consent());
         if (simulation != null && simulation.practice()) {
             declaration = declaration.forPractice();
         }
@@ -363,15 +362,6 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
             warnings.add(
                     "It is unknown whether hotpatching is enabled in Azure for %s, so each gets what its update source offers, and may restart every month. Apply the files with --hotpatching yes or no, or answer under Settings, Set-up."
                             .formatted(ApplyText.names(unanswered, unanswered.size())));
-        }
-        List<String> conflicts = result.review().conflicts().stream()
-                .filter(one -> !one.kept())
-                .map(Review.Conflict::id)
-                .toList();
-        if (!conflicts.isEmpty()) {
-            warnings.add(
-                    "The files revert changes made in the console or the API. To keep one, name it with --keep-edit (`keepEdits`): %s."
-                            .formatted(String.join(", ", conflicts)));
         }
         Predicate<String> unreported = Predicate.not(Set.copyOf(result.reported())::contains);
         List<String> unconfirmed =

@@ -26,6 +26,7 @@ public final class Transaction {
     private final SqlConnection connection;
     private final long secondsMax;
     private final List<Future<RowSet<Row>>> unread = new ArrayList<>();
+    private final List<Runnable> afterCommit = new ArrayList<>();
     private final AtomicReference<Throwable> failed = new AtomicReference<>();
 
     /// Null unless writes are being gathered.
@@ -106,6 +107,11 @@ public final class Transaction {
         all.send(this);
     }
 
+    /// Runs on this thread once the transaction has been committed, and never if it is rolled back.
+    public void afterCommit(Runnable action) {
+        afterCommit.add(action);
+    }
+
     public static <T> T await(Future<T> answer) {
         return await(answer, STATEMENT_SECONDS_MAX);
     }
@@ -139,6 +145,7 @@ public final class Transaction {
         // answers come in order: who waits for the last one is woken once
         await(unread.getLast().otherwiseEmpty(), secondsMax);
         unread.forEach(answer -> await(answer, secondsMax));
+        afterCommit.forEach(Runnable::run);
     }
 
     void rollback() {

@@ -101,7 +101,10 @@ public enum ProblemType {
     /// `apply --prune` would remove a machine that holds a slot or has started a command.
     /// Fix: Apply again when it has finished. If the machine is gone for good, delete it first.
     MACHINE_BUSY(409, "The machine is being updated"),
-    /// A request to act now would not do what its preview showed.
+    /// The files would remove a machine or a protection, or overwrite an edit. Nothing was changed.
+    /// Fix: Read the dry run. Then send its `review.fingerprint`, or `yes` to accept any such loss.
+    CONFIRMATION_REQUIRED(428, "The change needs a confirmation"),
+    /// The request would not do what its preview showed.
     /// Fix: Look at a new preview, and confirm that.
     PREVIEW_OUTDATED(409, "The preview is out of date"),
     /// Another tool installs the fleet's updates, or a request to act now covers more than 10,000 machines.

@@ -82,6 +82,21 @@ public final class ApplyForm {
     @Schema(implementation = boolean.class, description = "With `simulate`: respond with 409 if the fleet exists.")
     public @Nullable String onlyNew;
 
+    /// The conflicts in which the files win, although they have not changed.
+    @RestForm
+    public @Nullable List<String> overwriteEdits;
+
+    /// Each such as `OLD=NEW`.
+    @RestForm
+    public @Nullable List<String> renamed;
+
+    @RestForm
+    @Schema(implementation = boolean.class)
+    public @Nullable String yes;
+
+    @RestForm
+    public @Nullable String fingerprint;
+
     /// @param rehearsals finds a stored rehearsal by its id
     ApplyRequest request(Function<String, RehearsalRequest> rehearsals) {
         String id = ApplyRequest.given(rehearsal);
@@ -127,6 +142,10 @@ public final class ApplyForm {
         form.dryRun = dryRun;
         form.prune = prune;
         form.keepEdits = keepEdits;
+        form.overwriteEdits = overwriteEdits;
+        form.renamed = renamed;
+        form.yes = yes;
+        form.fingerprint = fingerprint;
         form.anyTime = anyTime;
         form.seed = seed;
         form.simulate = simulate;

@@ -60,6 +60,9 @@ class ApplyResource {
                 @Content(mediaType = MediaType.TEXT_PLAIN)
             })
     @APIResponse(responseCode = "409", description = "The files change a setting that is fixed once the fleet exists")
+    @APIResponse(
+            responseCode = "428",
+            description = "A machine, a protection or an edit would be lost, and that is not confirmed")
     @APIResponse(responseCode = "422", description = "A machine has no maintenance window, or cannot be registered")
     public Response apply(@BeanParam ApplyForm form, @Context HttpHeaders headers, @Context Request http) {
         Caller user = caller.get();

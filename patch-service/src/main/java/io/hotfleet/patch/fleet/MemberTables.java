@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet;
 
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
@@ -127,8 +128,16 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
         sql.read(MACHINES + " order by machine", one -> roster.machines.put(one.getString(2), machine(one)), fleet());
         readClusters(CLUSTERS + " order by unit", fleet())
                 .forEach(cluster -> roster.clusters.put(cluster.name(), cluster));
-        new GroupTables(sql, fleet()).all().forEach(group -> roster.groups.put(group.name(), group));
+        groups().forEach(group -> roster.groups.put(group.name(), group));
         return roster;
+    }
+
+    List<MachineGroup> groups() {
+        return new GroupTables(sql, fleet()).all();
+    }
+
+    FleetDefinition definition() {
+        return fleets.plan(sql, row).definition();
     }
 
     /// Those that are registered, by name.
@@ -197,6 +206,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
 
     @Override
     public void save(Roster.Edit edit) {
+        EditJournal.current().ifPresent(journal -> journal.saving(this, edit));
         if (!edit.newClusters.isEmpty()) {
             arrivals()
                     .addClusters(
@@ -293,6 +303,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
 
     @Override
     public void define(FleetDefinition definition) {
+        EditJournal.current().ifPresent(journal -> journal.defining(this, definition));
         sql.write(DEFINE, fleet(), fleets.text(definition));
         sql.write(LISTEN, fleet(), definition.heartbeatSeconds());
         new FleetRecords(sql, fleet()).freezes(definition.policy());
@@ -348,6 +359,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
 
     @Override
     public void remove(Member member, UnitSnapshot snapshot, FleetModel model, long minute) {
+        EditJournal.current().ifPresent(journal -> journal.removing(this, member.name()));
         int machine = member.number();
         Unit unit = snapshot.unit();
         DepartedMachines.keep(sql, fleet(), member, model, minute);

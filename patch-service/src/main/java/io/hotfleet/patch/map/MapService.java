@@ -19,15 +19,16 @@ import io.hotfleet.patch.planner.store.PauseTables;
 import io.hotfleet.patch.problem.ProblemLists;
 import io.hotfleet.patch.rollout.PostgresLiveState;
 import io.hotfleet.patch.rollout.RolloutViews;
+import io.hotfleet.planner.month.MonthDecisions;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.problem.Problem;
+import io.hotfleet.planner.progress.RolloutActions;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.rest.FleetId;
 import jakarta.inject.Singleton;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -75,6 +76,8 @@ record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights, Pr
         }
         boolean simulated = LiveFleetTables.isSimulated(in.sql(), in.fleet());
         Audience audience = audiences.ofCaller(in.row().id());
+        List<RolloutActions> counted =
+                RolloutViews.kept(in, plan, rollouts, Rollout.ofInterest(rollouts, plan, in.minute()));
         FleetMap map = new FleetMap(
                 in.row().id().value(),
                 Minutes.instant(in.minute()),
@@ -82,7 +85,7 @@ record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights, Pr
                 new PauseTables(in.sql(), in.fleet()).find().orElse(null),
                 sums.machines(),
                 census,
-                RolloutViews.kept(in, audience, plan, rollouts, listed(rollouts, plan, in.minute())),
+                RolloutViews.of(in, audience, counted),
                 rollouts.stream()
                         .filter(rollout ->
                                 !rollout.state().ended() && !rollout.state().halted())
@@ -102,7 +105,8 @@ record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights, Pr
                 simulated && StepTables.end(in).isPresent(),
                 ProtectionCounter.count(tallies, plan, in.minute()),
                 FreezeCalendar.of(plan.definition().policy()).inForce(in.minute()),
-                PatchMonth.at(Minutes.instant(in.row().started())).month());
+                PatchMonth.at(Minutes.instant(in.row().started())).month(),
+                MonthDecisions.among(counted, problems));
         return new Reading(
                 map,
                 List.of(
@@ -118,14 +122,5 @@ record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights, Pr
                                 .toList(),
                         // Only a small fleet is planned again after each command, result and list of guests.
                         tiled ? List.of(in.row().cursor(), in.row().reports(), sums) : List.of()));
-    }
-
-    private static List<Rollout> listed(List<Rollout> all, FleetPlan plan, long minute) {
-        return all.stream()
-                .filter(rollout -> !rollout.state().ended()
-                        || !rollout.findings().open().isEmpty()
-                        || rollout.isCurrent(plan, minute))
-                .sorted(Comparator.comparingLong(Rollout::appeared).reversed())
-                .toList();
     }
 }

@@ -151,8 +151,12 @@ public final class LivePlans implements DeclarationPlanner {
     @Override
     public ChangePreview preview(FleetId fleet, FleetChange change, BooleanSupplier abandoned) {
         // A refusal of the change also ends the first attempt. The second one reports it.
-        return planned(fleet, change, abandoned)
-                .orElseGet(() -> unplanned.take(OPTIONAL_WAIT, () -> fleets.read(fleet, in -> risks(in, change))));
+        return planned(fleet, change, abandoned).orElseGet(() -> unplanned(fleet, change));
+    }
+
+    @Override
+    public ChangePreview unplanned(FleetId fleet, FleetChange change) {
+        return unplanned.take(OPTIONAL_WAIT, () -> fleets.read(fleet, in -> risks(in, change)));
     }
 
     private static ChangePreview risks(LiveTransaction in, FleetChange change) {

@@ -4,6 +4,9 @@ import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.planner.action.Approvals;
 import io.hotfleet.planner.action.MonthSteering;
+import io.hotfleet.planner.month.AwaitedDecision;
+import io.hotfleet.planner.month.DecisionOption;
+import io.hotfleet.planner.month.MonthDecisions;
 import io.hotfleet.planner.rollout.MonthDecision;
 import io.hotfleet.planner.rollout.MonthDecision.MonthAction;
 import io.hotfleet.planner.rollout.Remark;
@@ -18,11 +21,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Gives a [MonthSteering] its transaction. A preview makes the same decision, and rolls it back.
+/// Gives a [MonthSteering] and [MonthDecisions] their transactions. A preview of the former makes the same decision,
+/// and rolls it back.
 @NullMarked
 @ApplicationScoped
 class MonthService {
@@ -35,7 +40,7 @@ class MonthService {
         this.publisher = publisher;
     }
 
-    private record Decided(MonthDecision decision, List<RolloutEvent> events) {}
+    private record Decided<T>(T decision, List<RolloutEvent> events) {}
 
     private static final class Previewed extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -60,8 +65,8 @@ class MonthService {
 
     /// @param digest of the preview that was confirmed; null to accept whatever there is
     MonthDecision decide(FleetId fleet, YearMonth month, MonthAction action, Remark remark, @Nullable String digest) {
-        Decided done = fleets.change(fleet, in -> {
-            Decided decided = steer(in, month, action, remark);
+        Decided<MonthDecision> done = fleets.change(fleet, in -> {
+            Decided<MonthDecision> decided = steer(in, month, action, remark);
             // A retry changes nothing, and succeeds.
             if (digest != null
                     && decided.decision().changesAnything()
@@ -77,12 +82,30 @@ class MonthService {
         return done.decision();
     }
 
-    private static Decided steer(LiveTransaction in, YearMonth month, MonthAction action, Remark remark) {
+    List<AwaitedDecision> awaited(FleetId fleet, boolean alone) {
+        return fleets.read(fleet, in -> new MonthDecisions(in.context()).awaited(alone));
+    }
+
+    /// @param decision is made wholly or not at all
+    DecisionOption decide(FleetId fleet, Function<MonthDecisions, DecisionOption> decision) {
+        Decided<DecisionOption> done =
+                fleets.change(fleet, in -> observed(in, context -> decision.apply(new MonthDecisions(context))));
+        publisher.publish(done.events());
+        return done.decision();
+    }
+
+    private static Decided<MonthDecision> steer(
+            LiveTransaction in, YearMonth month, MonthAction action, Remark remark) {
+        return observed(in, context -> new MonthSteering(context, new Approvals(in), month, remark).decide(action));
+    }
+
+    /// With an event for each rollout whose state it changes.
+    private static <T> Decided<T> observed(LiveTransaction in, Function<LiveContext, T> work) {
         LiveContext context = PostgresLiveState.context(in, in.known());
         Map<Rollout.Key, RolloutState> before =
                 context.state().rollouts().all().get().stream().collect(Collectors.toMap(Rollout::key, Rollout::state));
-        MonthDecision decision = new MonthSteering(context, new Approvals(in), month, remark).decide(action);
-        return new Decided(
+        T decision = work.apply(context);
+        return new Decided<>(
                 decision,
                 context.state().rollouts().all().get().stream()
                         .filter(now -> !now.state().equals(before.get(now.key())))

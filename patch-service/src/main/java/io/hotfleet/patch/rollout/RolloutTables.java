@@ -215,4 +215,9 @@ final class RolloutTables implements RolloutStore {
                 ClearanceColumn.read(row.getArrayOfStrings("clearance"), row.getArrayOfStrings("ring_wait")),
                 HarmColumn.read(row.getArrayOfStrings("harm")));
     }
+
+    @Override
+    public Blocks blocks() {
+        return new BlockTables(transaction).inEffect(fleet).get();
+    }
 }

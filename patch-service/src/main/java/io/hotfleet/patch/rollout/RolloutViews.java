@@ -13,10 +13,8 @@ import io.hotfleet.planner.rollout.FreezeStatus;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutDeadline;
-import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.rollout.Waiting;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -28,23 +26,26 @@ public final class RolloutViews {
     private RolloutViews() {}
 
     /// With the counts that the leader stored last, so no machine is read.
-    public static List<RolloutView> kept(
-            LiveTransaction in, Audience audience, FleetPlan plan, List<Rollout> all, List<Rollout> listed) {
+    public static List<RolloutActions> kept(
+            LiveTransaction in, FleetPlan plan, List<Rollout> all, List<Rollout> listed) {
         RolloutTables tables = new RolloutTables(in.sql(), in.fleet());
-        List<RolloutView> views = new ArrayList<>();
-        for (Rollout rollout : listed) {
-            RolloutId id = rollout.key().id();
-            Remark remark = DecisionTables.latest(in.sql(), in.fleet(), id);
-            tables.kept(id)
-                    .ifPresent(kept -> views.add(of(
-                            audience,
-                            new RolloutActions(rollout, kept, plan, all),
-                            remark,
-                            in.minute(),
-                            List.of(),
-                            List.of())));
-        }
-        return views;
+        return listed.stream()
+                .flatMap(rollout ->
+                        tables
+                                .kept(rollout.key().id())
+                                .map(kept -> new RolloutActions(rollout, kept, plan, all))
+                                .stream())
+                .toList();
+    }
+
+    public static List<RolloutView> of(LiveTransaction in, Audience audience, List<RolloutActions> counted) {
+        return counted.stream()
+                .map(one -> {
+                    Remark remark = DecisionTables.latest(
+                            in.sql(), in.fleet(), one.rollout().key().id());
+                    return of(audience, one, remark, in.minute(), List.of(), List.of());
+                })
+                .toList();
     }
 
     static RolloutView of(

@@ -30,8 +30,8 @@ class PolicyEditTest extends LiveTest {
 
         Api.Answer forgetful = Api.put(fleet.path("/policy"), "{\"slotsMax\": 5}");
 
-        assertThat(forgetful.status()).isEqualTo(400);
-        assertThat(forgetful.body().toString()).contains("/installer", "/approvalRequired");
+        assertThat(forgetful.ok().path("installer").asText()).isEqualTo("external");
+assertThat(forgetful.ok().path("approvalRequired").asBoolean()).isTrue();
         Api.put(fleet.path("/policy"), "{\"installer\": \"hotfleet\", \"approvalRequired\": false}")
                 .ok();
     }

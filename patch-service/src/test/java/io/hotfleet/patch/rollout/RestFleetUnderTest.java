@@ -57,7 +57,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Drives a live fleet of patch-service over REST. It stops the service's clock, and acts as the leader.
 final class RestFleetUnderTest implements FleetUnderTest {
@@ -187,14 +186,10 @@ final class RestFleetUnderTest implements FleetUnderTest {
 
     @Override
     public void setPolicy(Policy policy) {
-        // An omitted field may keep its value.
-        ObjectNode body = json.valueToTree(policy);
-        PolicySetting.ALL.forEach(setting -> body.putIfAbsent(setting.field(), body.nullNode()));
-        // These must be stated to change them.
-        Stream.of(PolicySetting.INSTALLER, PolicySetting.ORDER, PolicySetting.APPROVAL_REQUIRED)
-                .forEach(setting -> body.putPOJO(setting.field(), setting.inEffect(policy)));
-        body.path("rings").forEach(ring -> ((ObjectNode) ring).putIfAbsent("pilot", body.nullNode()));
-        put("/policy", body);
+        String reset = PolicySetting.ALL.stream()
+                .map(setting -> "reset=" + setting.field())
+                .collect(Collectors.joining("&"));
+        put("/policy?" + reset, json.valueToTree(policy));
     }
 
     @Override
@@ -359,6 +354,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
     @Override
     public Optional<DeclarationResult> apply(FleetDeclaration declaration) {
         ObjectNode body = json.valueToTree(SpecBodies.body(declaration));
+        body.put("yes", true).putPOJO("overwriteEdits", declaration.choices().overwritten());
         Api.Answer answer = Api.put(driver.path("/declaration?prune=" + declaration.prunes()), body);
         if (answer.status() == 409 && answer.body().path("type").asText().endsWith("machine-busy")) {
             return Optional.empty();

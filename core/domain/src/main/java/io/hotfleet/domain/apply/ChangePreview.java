@@ -9,10 +9,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/// What a change of a live fleet would do: the difference between the fleet's plans without and with it.
+/// What a change of a live fleet would do: how its policy and members would differ, and how its plan would.
 ///
 /// @param planned false if the plans exceeded a limit, so that only the risks are known
 /// @param risks the protections that are lost, and the failures that a resume accepts
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// @param lastEnd the same with the change
 /// @param outcomeBefore without the change, for the month that it concerns; absent unless it is `planned`
 /// @param outcome the same with the change
-/// @param fingerprint confirms the choice of a cumulative update; absent for other changes
+/// @param fingerprint confirms the choice of a cumulative update, or the `changes` and `risks` of an edit
+/// @param changes of the policy and the members, as the audit trail will have them
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ChangePreview(
         boolean planned,
@@ -34,15 +37,27 @@ public record ChangePreview(
         @Nullable Instant lastEnd,
         @Nullable ProtectionOutcome outcomeBefore,
         @Nullable ProtectionOutcome outcome,
-        @Nullable String fingerprint) {
+        @Nullable String fingerprint,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Change> changes) {
 
-    public static ChangePreview unplanned(List<Text> risks) {
-        return unknown(risks, ChangeText.EFFECT_UNKNOWN.of());
+    public ChangePreview {
+        changes = Objects.requireNonNullElse(changes, List.of());
+    }
+
+    /// @param known the consequences that need no plan
+    public static ChangePreview unplanned(List<Text> risks, List<Message> known) {
+        List<Text> summary = Stream.concat(known.stream(), Stream.of(ChangeText.EFFECT_UNKNOWN.of()))
+                .map(Text::of)
+                .toList();
+        return withoutPlans(risks, summary);
     }
 
     public static ChangePreview unknown(List<Text> risks, Message why) {
-        return new ChangePreview(
-                false, risks, List.of(Text.of(why)), List.of(), List.of(), null, null, null, null, null);
+        return withoutPlans(risks, List.of(Text.of(why)));
+    }
+
+    private static ChangePreview withoutPlans(List<Text> risks, List<Text> summary) {
+        return new ChangePreview(false, risks, summary, List.of(), List.of(), null, null, null, null, null, List.of());
     }
 
     public ChangePreview withRisks(List<Text> some) {
@@ -56,12 +71,23 @@ public record ChangePreview(
                 lastEnd,
                 outcomeBefore,
                 outcome,
-                fingerprint);
+                fingerprint,
+                changes);
     }
 
-    public ChangePreview confirmedBy(@Nullable String value) {
+    public ChangePreview of(List<Change> difference, @Nullable String confirmation) {
         return new ChangePreview(
-                planned, risks, summary, moves, restartsSoon, lastEndBefore, lastEnd, outcomeBefore, outcome, value);
+                planned,
+                risks,
+                summary,
+                moves,
+                restartsSoon,
+                lastEndBefore,
+                lastEnd,
+                outcomeBefore,
+                outcome,
+                confirmation,
+                difference);
     }
 
     /// Machines whose work changes in the same way. If a machine gets another update of the same month, that is one

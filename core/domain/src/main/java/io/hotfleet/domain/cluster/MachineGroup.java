@@ -61,11 +61,9 @@ public record MachineGroup(
     /// The group as it is stored. Omitted limits keep their stored values, and a table never changes them.
     ///
     /// @param stored null if the group is new
-    /// @param prunes whether omitted limits return to their defaults, unless a table has the group
-    public MachineGroup replacing(@Nullable MachineGroup stored, boolean prunes) {
-        boolean keeps = !prunes || initial != null;
+    public MachineGroup replacing(@Nullable MachineGroup stored) {
         MachineGroup merged =
-                stored != null && keeps ? new MachineGroup(name, kind, machines, stated.over(stored.limits())) : this;
+                stored == null ? this : new MachineGroup(name, kind, machines, stated.over(stored.limits()));
         return new MachineGroup(name, kind, machines, merged.limits().withoutDefaults());
     }
 

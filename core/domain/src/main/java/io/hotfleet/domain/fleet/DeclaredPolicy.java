@@ -4,11 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.cluster.PlacementLists;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @Schema(
         description =
-                "An absent setting keeps its live value, but returns to its default if the previous declaration set it. zone, installer, approvalRequired, slotsMax, pilotRoles and tables always keep their live values. schedules, ringWindows, extraWindows and freezes are merged by name. placements are merged by machine and kind, and only prune removes one.")
+                "An absent setting keeps its live value, but returns to its default if the previous declaration set it. zone, installer, approvalRequired and tables change only when they are stated. schedules, ringWindows, extraWindows and freezes are merged by name, and placements by machine and kind.")
 public record DeclaredPolicy(
         Policy.@Nullable OutOfBand outOfBand,
         Policy.@Nullable IfRestartNeeded ifRestartNeeded,
@@ -129,7 +130,7 @@ public record DeclaredPolicy(
                 later.rings == null
                         ? merged(byRing(setting.statedIn(this)), null, byRing(setting.statedIn(later)))
                         : setting.statedIn(later);
-            case SettingType.Freezes() -> mergedFreezes(freezes, null, later.freezes);
+            case SettingType.Freezes() -> joined(freezes, later.freezes);
             default -> setting.statedIn(later.decides(setting) ? later : this);
         });
     }
@@ -142,19 +143,21 @@ public record DeclaredPolicy(
         return of(setting -> setting.scope() == PolicySetting.Scope.LIVE_ONLY ? null : setting.statedIn(this));
     }
 
+    /// The settings that return to their defaults if the next declaration omits them.
+    public DeclaredPolicy resettable() {
+        return of(setting ->
+                setting.outlivesItsLine() || setting == PolicySetting.PLACEMENTS ? null : setting.statedIn(this));
+    }
+
     public Policy ofNewFleet() {
         return appliedTo(Policy.DEFAULT, NONE);
     }
 
     /// Merges as `kubectl apply` does. An omitted setting returns to its default if the previous declaration stated
-    /// it and it is not live-only. Otherwise it keeps its live value, so a file never turns off a gate that was set
-    /// elsewhere.
+    /// it. Otherwise it keeps its live value, so a file never turns off a gate that was set elsewhere.
     public Policy appliedTo(Policy live, DeclaredPolicy previous) {
-        DeclaredPolicy owned =
-                of(setting -> setting.scope() == PolicySetting.Scope.GENERAL ? setting.statedIn(previous) : null);
+        DeclaredPolicy owned = previous.resettable();
         return Policy.of(setting -> switch (setting.type()) {
-            // A deleted line must not move every window to UTC.
-            case SettingType.Zone() when zone == null -> live.zone();
             case SettingType.Schedules() -> merged(live.schedules(), owned.schedules, schedules);
             case SettingType.WindowsByRing windows
             when setting == PolicySetting.EXTRA_WINDOWS ->
@@ -184,7 +187,7 @@ public record DeclaredPolicy(
     }
 
     /// A file's `hotpatchWindow` is either a choice or a schedule, so a choice removes the schedule.
-    private boolean decides(PolicySetting<?> setting) {
+    public boolean decides(PolicySetting<?> setting) {
         return states(setting) || (setting == PolicySetting.HOTPATCH_SCHEDULE && hotpatchWindow != null);
     }
 
@@ -206,12 +209,27 @@ public record DeclaredPolicy(
         return all.isEmpty() ? null : all;
     }
 
-    /// A freeze that was made or changed elsewhere always stays. A different one with its name is then refused.
+    /// The same for freezes.
     private static @Nullable List<Freeze> mergedFreezes(
             @Nullable List<Freeze> live, @Nullable List<Freeze> owned, @Nullable List<Freeze> stated) {
-        List<Freeze> all = new ArrayList<>(live == null ? List.of() : live);
-        all.removeAll(owned == null ? List.of() : owned);
-        all.addAll(stated == null ? List.of() : stated);
-        return all.isEmpty() ? null : all.stream().distinct().toList();
+        List<Freeze> others = Stream.ofNullable(live)
+                .flatMap(List::stream)
+                .filter(freeze -> !hasNamesake(owned, freeze) && !hasNamesake(stated, freeze))
+                .toList();
+        return joined(others, stated);
+    }
+
+    private static boolean hasNamesake(@Nullable List<Freeze> freezes, Freeze freeze) {
+        return freezes != null
+                && freezes.stream().anyMatch(other -> freeze.name().equalsIgnoreCase(other.name()));
+    }
+
+    private static @Nullable List<Freeze> joined(@Nullable List<Freeze> first, @Nullable List<Freeze> second) {
+        List<Freeze> all = Stream.of(first, second)
+                .filter(Objects::nonNull)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+        return all.isEmpty() ? null : all;
     }
 }

@@ -493,6 +493,35 @@ public record Policy(
         return name == null ? Integer.toString(ring) : name;
     }
 
+    public List<String> ringNames() {
+        return IntStream.range(0, rings.size()).mapToObj(this::ringName).toList();
+    }
+
+    /// The name of each assigned machine's ring, by the machine's name in any case.
+    public Map<String, String> assignedRings() {
+        Map<String, String> ringOf = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (int ring = 0; ring < rings.size(); ring++) {
+            for (String machine : Objects.requireNonNullElse(rings.get(ring).assigned(), List.<String>of())) {
+                ringOf.put(machine, ringName(ring));
+            }
+        }
+        return ringOf;
+    }
+
+    /// The place in this policy of a ring of an earlier one; -1 if it is gone. A ring counts as renamed if a ring with
+    /// a new name has its place, and the number of rings is the same.
+    public int successorOf(String ring, Policy earlier) {
+        List<String> names = ringNames();
+        if (names.contains(ring)) {
+            return names.indexOf(ring);
+        }
+        List<String> earlierNames = earlier.ringNames();
+        int place = earlierNames.indexOf(ring);
+        boolean isRenamed =
+                place >= 0 && names.size() == earlierNames.size() && !earlierNames.contains(names.get(place));
+        return isRenamed ? place : -1;
+    }
+
     /// The number of the ring whose share is 100 percent.
     public int broadRing() {
         return broadRing(rings);

@@ -2,7 +2,6 @@ package io.hotfleet.domain.fleet;
 
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.cluster.Placement;
-import io.hotfleet.domain.cluster.PlacementChange;
 import io.hotfleet.domain.fleet.SettingType.Checks;
 import io.hotfleet.domain.fleet.SettingType.Choice;
 import io.hotfleet.domain.fleet.SettingType.Count;
@@ -265,7 +264,7 @@ public final class PolicySetting<T> {
             .labelled("Extra windows of the rings", "Zusätzliche Wartungsfenster der Ringe")
             .described("A window that the machines which this ring names have beside their own.")
             .byDefault(Map.of())
-            .weakenedBy(Weakening.addingWindows());
+            .weakenedBy(Weakening::addsWindows);
 
     public static final PolicySetting<List<Freeze>> FREEZES = new PolicySetting<>(
                     "freezes", new Freezes(), Policy::freezes, DeclaredPolicy::freezes)
@@ -313,16 +312,13 @@ public final class PolicySetting<T> {
             .shownIn(FormPart.SPECIAL_CASES)
             .weakenedBy(Weakening.choosing(Policy.PilotRoles.DECLARED));
 
+    /// The loss of a place is found by comparing the machines, because one that leaves the fleet loses nothing.
     public static final PolicySetting<List<Placement>> PLACEMENTS = new PolicySetting<>(
                     "placements", new SettingType.Placements(), Policy::placements, DeclaredPolicy::placements)
             .labelled("Hosts, racks and sites", "Hosts, Racks und Standorte")
             .described("What each machine and witness goes down with.")
             .byDefault(List.of())
-            .weakenedBy(edit ->
-                    PlacementChange.between(
-                                    edit.before().allPlacements(), edit.after().allPlacements())
-                            .stream()
-                            .anyMatch(PlacementChange::removes));
+            .weakenedBy(Weakening.never());
 
     public static final PolicySetting<List<String>> ALLOW_OUTAGES = new PolicySetting<>(
                     "allowOutages", Texts.SERVICES, Policy::allowOutages, DeclaredPolicy::allowOutages)
@@ -348,8 +344,7 @@ public final class PolicySetting<T> {
 
     public enum Scope {
         GENERAL,
-        /// Rehearsals ignore it unless it is `slotsMax`, and `apply` changes it only when it is stated: a deleted
-        /// line must not end approvals or hand the installation back to Hotfleet.
+        /// Rehearsals ignore it unless it is `slotsMax`.
         LIVE_ONLY,
         /// Of all fleet files, only a scenario's may state it.
         REST_ONLY
@@ -443,6 +438,12 @@ public final class PolicySetting<T> {
 
     public FormPart formPart() {
         return formPart;
+    }
+
+    /// Whether a file changes it only by stating it. A deleted line must not end approvals, hand the installation back
+    /// to Hotfleet, move every window to UTC, or make the fleet forget how its tables are read.
+    public boolean outlivesItsLine() {
+        return this == INSTALLER || this == APPROVAL_REQUIRED || this == ZONE || this == TABLES || this == COORDINATION;
     }
 
     /// Whether a fleet file states it beside the section `policy` instead of in it.

@@ -1,6 +1,7 @@
 package io.hotfleet.domain.fleet;
 
 import io.hotfleet.domain.Names;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,10 +46,13 @@ interface Weakening<T> {
         return edit -> !orEmpty(edit.from()).containsAll(orEmpty(edit.to()));
     }
 
-    static Weakening<Map<String, String>> addingWindows() {
-        return edit -> !Objects.requireNonNull(edit.from())
-                .entrySet()
-                .containsAll(Objects.requireNonNull(edit.to()).entrySet());
+    static boolean addsWindows(Edit<Map<String, String>> edit) {
+        Map<String, String> added = new HashMap<>(Objects.requireNonNull(edit.to()));
+        Objects.requireNonNull(edit.from()).forEach((name, window) -> {
+            int ring = edit.after().successorOf(name, edit.before());
+            added.remove(ring < 0 ? name : edit.after().ringName(ring), window);
+        });
+        return !added.isEmpty();
     }
 
     static boolean loosensGate(Edit<FailureGate> edit) {
@@ -64,29 +68,39 @@ interface Weakening<T> {
 
     static boolean shortensFreezes(Edit<List<Freeze>> edit) {
         return orEmpty(edit.from()).stream()
+                .map(old -> inSuccessorRing(old, edit))
                 .anyMatch(old -> orEmpty(edit.to()).stream().noneMatch(freeze -> includes(freeze, old)));
     }
 
-    /// Each ring must stay, in its order, and be as careful as it was. A single ring protects only by
-    /// its batches.
+    private static Freeze inSuccessorRing(Freeze freeze, Edit<?> edit) {
+        int ring = freeze.ring() == null ? -1 : edit.after().successorOf(freeze.ring(), edit.before());
+        return ring < 0
+                ? freeze
+                : new Freeze(
+                        freeze.name(), freeze.from(), freeze.to(), edit.after().ringName(ring), freeze.reason());
+    }
+
+    /// Each ring must stay, under any name and in its order, and be as careful as it was. A single ring protects only
+    /// by its batches.
     static boolean loosensRings(Edit<List<Policy.Ring>> edit) {
         List<Policy.Ring> before = edit.before().rings();
         List<Policy.Ring> after = edit.after().rings();
         if (before.size() == 1) {
             return rises(before.getFirst().batchPercent(), after.getLast().batchPercent());
         }
-        int kept = 0;
-        for (Policy.Ring ring : after) {
-            if (kept < before.size() && isAsCareful(ring, before.get(kept))) {
-                kept++;
+        int previous = -1;
+        for (int ring = 0; ring < before.size(); ring++) {
+            int successor = edit.after().successorOf(edit.before().ringName(ring), edit.before());
+            if (successor <= previous || !isAsCareful(after.get(successor), before.get(ring))) {
+                return true;
             }
+            previous = successor;
         }
-        return kept < before.size();
+        return false;
     }
 
     private static boolean isAsCareful(Policy.Ring ring, Policy.Ring old) {
-        return Objects.equals(old.name(), ring.name())
-                && ring.soak() >= old.soak()
+        return ring.soak() >= old.soak()
                 && !rises(old.batchPercent(), ring.batchPercent())
                 && !falls(old.perRole(), ring.perRole())
                 && (ring.refusesPilots() || !old.refusesPilots())

@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 /// The preview of a change. A field or a value finds its constant by its name.
 public enum ChangeText implements MessageCode {
     SETTING_BECOMES("{0}: {2} instead of {1}", "{0}: {2} statt {1}"),
-    SETTING_STAYS("{0} stays at {1}", "{0} bleibt bei {1}"),
     VALUE_NONE("none", "keine Angabe"),
     VALUE_TRUE("yes", "ja"),
     VALUE_FALSE("no", "nein"),
@@ -49,23 +48,28 @@ public enum ChangeText implements MessageCode {
     FIELD_STORAGE_SPACES_DIRECT("Storage Spaces Direct", "Direkte Speicherplätze"),
     FIELD_DYNAMIC_QUORUM("Dynamic quorum", "Dynamisches Quorum"),
     FIELD_MACHINES("Members", "Mitglieder"),
-    FIELD_LIMITS("Limits of the group", "Grenzen der Gruppe"),
     FIELD_MAX_UNAVAILABLE("Members unavailable at once", "Gleichzeitig nicht verfügbare Mitglieder"),
     FIELD_MIN_AVAILABLE("Members that the service needs", "Mitglieder, die der Dienst braucht"),
     FIELD_PROPOSED("Only proposed", "Nur vorgeschlagen"),
     ONE_BEFORE_OTHER("{0} before {1}", "{0} vor {1}"),
     RING_SHARE("up to {0}% of the rest", "bis {0} % der übrigen"),
     RING_SOAK_SETTING("soak {0}", "Wartezeit {0}"),
-    RING_ASSIGNED("{0} assigned", "{0} zugewiesen"),
     RING_PER_ROLE("{0} of each role", "{0} je Rolle"),
     RING_NO_PILOTS("no pilots", "keine Piloten"),
     RING_BATCH("{0}% at a time, {1} apart", "jeweils {0} %, Abstand {1}"),
-    VALUE_AS_SAVED("the saved choices", "den gespeicherten Angaben"),
-    TABLE_FINDINGS_DIFFER(
-            "What is remembered of the tables' rows is updated",
-            "Die gespeicherten Angaben zu den Zeilen der Tabellen werden aktualisiert"),
-
-    RING_MEMBERS_DIFFER("Rings: other machines are assigned", "Ringe: andere Server sind zugewiesen"),
+    VALUE_UP_TO("up to {0}", "bis zu {0}"),
+    VALUE_UNCHANGED_ITEMS("{0} unchanged {0|entry|entries}", "{0} {0|unveränderter Eintrag|unveränderte Einträge}"),
+    VALUE_ANY_TIME("any time", "jederzeit"),
+    VALUE_WINDOW_OF_RING("that of its ring", "das seines Rings"),
+    VALUE_OF_RING("{0}, from its ring", "{0}, von seinem Ring"),
+    VALUE_IN_FLEET("in the fleet", "in der Flotte"),
+    VALUE_RETIRED("retired", "ausgemustert"),
+    FIELD_MACHINE("Machine", "Server"),
+    FIELD_UPDATE_SOURCE("Update source", "Updatequelle"),
+    FIELD_DOMAIN("Domain", "Domäne"),
+    FIELD_KIND("Kind of group", "Art der Gruppe"),
+    FIELD_ASSUMPTIONS("Assumptions", "Annahmen"),
+    EDIT_AND_FILES("{0}: {1} (the files: {2})", "{0}: {1} (laut Dateien: {2})"),
     OPEN_NOW("The window is open now, until {0}. {1}", "Das Fenster ist gerade geöffnet, bis {0}. {1}"),
     NEXT_THREE_OPENINGS("Next openings: {0}", "Nächste Termine: {0}"),
     LOSES_WINDOW(
@@ -90,18 +94,26 @@ public enum ChangeText implements MessageCode {
     LOSES_CLUSTER(
             "The quorum of these machines is no longer checked. They restart one at a time while their agents report the cluster: {0}",
             "Das Quorum dieser Server wird nicht mehr geprüft. Sie starten einzeln neu, solange ihre Agenten den Cluster melden: {0}"),
-    RETIREMENT_OF("Retirement ({0})", "Ausmusterung ({0})"),
-    RETIRED_RETURN(
-            "These machines were retired, and come back: {0}",
-            "Diese Server wurden ausgemustert und kommen zurück: {0}"),
+    LOSES_MEMBER("The group {0} loses {1}, and then has {2}", "Die Gruppe {0} verliert {1} und hat danach {2}"),
+    LOSES_ALL_MEMBERS("The group {0} loses all its members: {1}", "Die Gruppe {0} verliert alle Mitglieder: {1}"),
+    LOSES_MEMBERS_OF_MORE("These groups also lose a member: {0}", "Auch diese Gruppen verlieren ein Mitglied: {0}"),
+    LOSES_PLACE(
+            "It is no longer known what these go down with ({0}): {1}",
+            "Es ist nicht mehr bekannt, womit diese ausfallen ({0}): {1}"),
+    NOTE_NEW_RING(
+            "Adds the ring {0} after {1}, for a patch group that the fleet does not know. These servers get their updates in it: {2}",
+            "Fügt nach {1} den Ring {0} hinzu, für eine Patchgruppe, die die Flotte nicht kennt. Diese Server erhalten darin ihre Updates: {2}"),
+    EFFECT_FREEZE_PAST(
+            "The freeze {0} ended on {1}, so it holds nothing",
+            "Die Sperrzeit {0} endete am {1} und hält daher nichts zurück"),
     NOTE_PROTECTION_REMOVED("Removes a protection", "Entfernt einen Schutz"),
     NOTE_GROUP_TOO_SMALL(
             "Leaves these groups no more members than they need, so that none of them can restart: {0}",
             "Lässt diesen Gruppen nur so viele Mitglieder, wie sie brauchen, sodass keines neu starten kann: {0}"),
     NOTE_HOLD_EMPTIED("Releases held machines", "Gibt zurückgehaltene Server frei"),
     NOTE_EDIT_REVERTED(
-            "Reverts a change made in the console or the API",
-            "Nimmt eine Änderung aus der Konsole oder der API zurück"),
+            "Overwrites a change made in the console or the API",
+            "Überschreibt eine Änderung aus der Konsole oder der API"),
     EFFECT_UPDATES("Updates of {0}", "Updates von {0}"),
     EFFECT_REMOVAL("Removal of {0}", "Entfernen von {0}"),
     EFFECT_FIXES("Fixes", "Korrekturen"),

@@ -67,6 +67,7 @@ final class ClusterMerge {
                 new HashSet<>(),
                 new HashSet<>(),
                 new HashSet<>(),
+                new HashMap<>(),
                 new HashMap<>());
         this.conflicts = conflicts;
         this.aliases = ClusterAliases.of(files, conflicts);

@@ -67,6 +67,8 @@ public final class Merge {
     private final OmittedFacts omitted;
     private final TableSelection selection;
     private final TableChoices tables;
+    /// Only a live fleet needs them, and a rehearsal may have a million machines.
+    private boolean findsLines;
 
     /// @param unread every file that could not be read
     /// @param tables how the tables were read
@@ -115,6 +117,7 @@ public final class Merge {
 
     /// @param live returns the policy of the live fleet, given the name in the files
     public Fleet fleet(Function<String, Policy> live, boolean prunes) {
+        findsLines = true;
         boolean remembers =
                 !tables.equals(TableChoices.NONE) && !selection.given().contains(TableChoices.ONLY);
         DeclaredPolicy stated = remembers ? statedPolicy().with(PolicySetting.TABLES, tables) : statedPolicy();
@@ -174,20 +177,18 @@ public final class Merge {
         ClusterRisks.ofAvailabilityGroups(clusters, groups).ifPresent(conflicts::add);
         Doubts.of(described).forEach(conflicts::add);
         Hosts hosts = new Hosts(lookup, clusters);
-        List<Placement> placed = new PlacementMerge(files, lookup, hosts, conflicts)
-                .toList(
-                        prunes && files.stream().anyMatch(InventoryFile::isFleetFile)
-                                ? List.of()
-                                : live.allPlacements());
+        List<Placement> placed = new PlacementMerge(files, lookup, hosts, conflicts).toList(live.allPlacements());
         FailureDomains domains = new FailureDomains(files, lookup, clusterMerge, hosts, conflicts);
         domains.add(placed, hosts);
         hosts.misspelt(described).forEach(conflicts::add);
         EventMerge events = new EventMerge(files, this::machineOfEvent, clusterMerge, domains, conflicts);
         Scenario scenario = events.scenario().orElse(null);
         files.forEach(file -> conflicts.addAll(file.notes));
-        RingMerge rings = new RingMerge(files, described, tables, live, prunes, conflicts::add);
+        ProposedRings proposed = new ProposedRings(files, described, lookup, live);
+        RingMerge rings = new RingMerge(files, described, tables, proposed.policy(), prunes, conflicts::add);
         Map<String, String> patchGroups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        DeclaredPolicy policy = rings.policy(windows.stated(), lookup, clusterMerge::name, patchGroups);
+        DeclaredPolicy policy =
+                proposed.withWindows(rings.policy(windows.stated(), lookup, clusterMerge::name, patchGroups));
         if (!domains.placements().isEmpty()) {
             policy = policy.with(PolicySetting.PLACEMENTS, domains.placements());
         }
@@ -213,6 +214,9 @@ public final class Merge {
         }
         if (strict) {
             windows.requireBesideUnreadHours(described, lookup, policy.appliedTo(live, DeclaredPolicy.NONE));
+        }
+        if (findsLines) {
+            clusterMerge.stated.lines().putAll(FleetFileLines.of(files, lookup, clusterMerge::name));
         }
         return rings.checked(new Fleet(
                 name(files),

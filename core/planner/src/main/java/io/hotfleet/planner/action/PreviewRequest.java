@@ -51,8 +51,8 @@ public record PreviewRequest(Map<String, Object> body) {
         return named("RESUME_MONTH").with("month", month);
     }
 
-    public static PreviewRequest setPolicy(Object policy) {
-        return named("SET_POLICY").with("policy", policy);
+    public static PreviewRequest setPolicy(Object policy, List<String> reset) {
+        return named("SET_POLICY").with("policy", policy).with("reset", reset);
     }
 
     public static PreviewRequest placeHold(String name, Object hold) {

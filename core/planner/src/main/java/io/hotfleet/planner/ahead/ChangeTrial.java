@@ -1,8 +1,11 @@
 package io.hotfleet.planner.ahead;
 
+import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.apply.Changes;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
+import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
@@ -18,8 +21,11 @@ import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.StateCopy;
+import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.FleetSettings;
 import io.hotfleet.planner.registry.LostProtections;
+import io.hotfleet.planner.registry.RingChanges;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.FreezeStatus;
 import io.hotfleet.planner.rollout.Rollout;
@@ -59,6 +65,7 @@ public final class ChangeTrial {
     private final ProtectionTimes protection;
     private final List<Message> undoFreeze;
     private final Optional<UndoOutlook> undoOutlook;
+    private final List<Change> changes;
     private final @Nullable String fingerprint;
 
     private ChangeTrial(FleetChange change, InMemoryLiveFleet unchanged, InMemoryLiveFleet changed) {
@@ -83,6 +90,7 @@ public final class ChangeTrial {
         this.undoOutlook = first instanceof FleetChange.Steer(RolloutId id, RolloutAction.Undo undo)
                 ? Optional.of(outlook(undo, changed.steer(id, FleetChange.REMARK)))
                 : Optional.empty();
+        FleetDefinition definition = changed.model().plan().definition();
         List<FleetHold> holds = List.copyOf(changed.holds().all());
         Set<Rollout.Key> earlier = rollouts(changed).map(Rollout::key).collect(Collectors.toSet());
         List<Message> accepted = new ArrayList<>(change.applyTo(changed));
@@ -91,7 +99,7 @@ public final class ChangeTrial {
                 .map(one -> ExposureText.CUMULATIVE_HALTED.of(one.key().kb()))
                 .filter(paused -> !accepted.contains(paused))
                 .forEach(accepted::add);
-        this.fingerprint = fingerprint(change, changed);
+
         this.changesHolds = !holds.equals(changed.holds().all());
         this.after = FleetSettings.of(changed);
         this.risks = texts(Stream.of(
@@ -100,6 +108,11 @@ public final class ChangeTrial {
                                 .byOrder(changed.model().plan().definition()),
                         accepted)
                 .flatMap(List::stream));
+        this.changes = FleetDifference.between(
+                definition, before.roster(), changed.model().plan().definition(), after.roster());
+        this.fingerprint = change instanceof FleetChange.Edit
+                ? FleetDifference.fingerprint(changes, risks)
+                : fingerprint(change, changed);
     }
 
     private static Stream<Rollout> rollouts(InMemoryLiveFleet fleet) {
@@ -137,7 +150,9 @@ public final class ChangeTrial {
     }
 
     private ChangePreview risksOnly() {
-        return ChangePreview.unplanned(risks).confirmedBy(fingerprint);
+        List<Message> known = Stream.concat(pastFreezes().stream(), new RingChanges(before, after).all().stream())
+                .toList();
+        return ChangePreview.unplanned(risks, known).of(Changes.shortened(changes), fingerprint);
     }
 
     /// Compares the plans for the releases up to next month's. It uses the copies up, so call it once.
@@ -155,6 +170,7 @@ public final class ChangeTrial {
                 .sorted()
                 .toList();
         List<Message> holdEnds = endsOfNewHolds();
+        List<Message> pastFreezes = pastFreezes();
         List<Message> harmOfRetired =
                 rollouts(changed).flatMap(this::harmOfRetired).toList();
         MonthProtection protectedBefore = MonthProtection.atStart(unchanged);
@@ -173,6 +189,7 @@ public final class ChangeTrial {
                 true,
                 risks,
                 texts(Stream.of(
+                                pastFreezes,
                                 ServiceEffects.between(before, after),
                                 holdEnds,
                                 harmOfRetired,
@@ -187,7 +204,8 @@ public final class ChangeTrial {
                 PlanDifference.lastEnd(with),
                 protectedBefore.in(without, month),
                 protectedAfter.in(with, month),
-                fingerprint);
+                fingerprint,
+                Changes.shortened(changes));
     }
 
     /// That of the rollout on which the change acts, or else the first one whose work it moves.
@@ -269,6 +287,16 @@ public final class ChangeTrial {
                                             rollout.key().id().value(),
                                             ChangeWords.names(partners)));
                         });
+    }
+
+    /// A new freeze whose last day has passed probably has last year's dates.
+    private List<Message> pastFreezes() {
+        return FreezeCalendar.of(after.policy()).periods().stream()
+                .filter(period -> period.end() <= changed.minute())
+                .map(FreezeCalendar.Period::freeze)
+                .filter(freeze -> !before.policy().allFreezes().contains(freeze))
+                .map(freeze -> ChangeText.EFFECT_FREEZE_PAST.of(freeze.name(), freeze.to()))
+                .toList();
     }
 
     private List<Message> endsOfNewHolds() {

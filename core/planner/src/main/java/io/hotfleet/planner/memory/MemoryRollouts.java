@@ -23,7 +23,8 @@ final class MemoryRollouts implements RolloutStore {
     private final Map<RolloutId, RolloutProgress> counts = new HashMap<>();
     private final Map<String, Blocks.Block> blocks = new HashMap<>();
 
-    Blocks blocks() {
+    @Override
+    public Blocks blocks() {
         return blocks.isEmpty()
                 ? Blocks.NONE
                 : new Blocks(

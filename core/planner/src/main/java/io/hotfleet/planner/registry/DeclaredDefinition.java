@@ -2,103 +2,174 @@ package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.InvalidInput;
-import io.hotfleet.domain.apply.Change.Action;
-import io.hotfleet.domain.apply.Change.Subject;
-import io.hotfleet.domain.apply.Changes;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.cluster.PlacementChange;
 import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
-import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicyEntry;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.policy.FleetDefinition;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Merges the policy and the assumptions of a declaration into a fleet's definition, and lists what changes.
-record DeclaredDefinition(Changes changes, FleetDifference.Spelling spelling) {
-    /// A hypervisor moves guests all the time, which must not bury the other changes.
-    private static final int MOVES_SHOWN_MAX = 10;
+/// Makes the policy and the assumptions that a declaration leaves.
+///
+/// @param leaves whether the declaration removes a machine from the fleet
+record DeclaredDefinition(
+        FleetDeclaration declared, FleetDefinition live, ThreeWayMerge merge, Predicate<String> leaves) {
 
-    /// Lists the settings of a new fleet that its rehearsal does not show, where they differ from their defaults.
-    void compareLiveOnly(Policy policy) {
-        liveOnly().forEach(setting -> compare(Action.CHANGE, setting, Policy.DEFAULT, policy));
-    }
-
-    FleetDefinition merged(FleetDefinition live, FleetDeclaration declared, Optional<DeclaredPolicy> previous) {
-        Policy policy = declared.appliedTo(live.policy(), previous);
+    /// @param previous see [MemberStore#declared]
+    FleetDefinition merged(DeclaredPolicy previous) {
+        Policy policy = withRings(settings(previous)).with(PolicySetting.PLACEMENTS, placements());
         if (policy.coordinated() != live.policy().coordinated()) {
             throw new InvalidInput("/policy/coordination", "cannot change after the fleet was created");
         }
-        settings().forEach(setting -> compare(Action.CHANGE, setting, live.policy(), policy));
-        comparePlacements(live.policy(), policy);
-        // A user who deletes such a line may believe that this has switched the setting off.
-        liveOnly()
-                .filter(setting -> !declared.isPartial() && !declared.policy().states(setting))
-                .forEach(setting -> compare(Action.KEEP, setting, policy, Policy.DEFAULT));
-        Assumptions before = live.assumptions();
-        Assumptions after = Objects.requireNonNullElse(declared.assumptions(), before);
-        compare("cumulativeInstall", before.cumulativeInstall(), after.cumulativeInstall());
-        compare("drainPerRole", before.drainPerRole(), after.drainPerRole());
-        compare("hotpatchInstall", before.hotpatchInstall(), after.hotpatchInstall());
-        compare("restart", before.restart(), after.restart());
-        compare("roleInterruptionSeconds", before.roleInterruptionSeconds(), after.roleInterruptionSeconds());
-        return live.with(policy, after);
-    }
-
-    private void comparePlacements(Policy before, Policy after) {
-        PlacementLists.fault(after.allPlacements()).ifPresent(fault -> {
+        PlacementLists.fault(policy.allPlacements()).ifPresent(fault -> {
             throw new InvalidInput("/policy/placements", "together with those of the live fleet: " + fault);
         });
-        Set<List<?>> moves = new HashSet<>();
-        for (PlacementChange change : PlacementChange.between(before.allPlacements(), after.allPlacements())) {
-            Subject subject = change.field().equals(PlacementChange.WITNESS_PLACE) ? Subject.CLUSTER : Subject.MACHINE;
-            List<?> move = Arrays.asList(change.field(), change.from(), change.to());
-            if (moves.size() < MOVES_SHOWN_MAX || moves.contains(move)) {
-                moves.add(move);
-                changes.compare(subject, Action.CHANGE, change.member(), change.field(), change.from(), change.to());
-            } else {
-                changes.differs(subject, change.member(), change.field());
+        PolicySetting.checkAll(policy, (pointer, detail) -> {
+            throw new InvalidInput("/policy" + pointer, detail + hintAboutEdits());
+        });
+        return live.with(policy, assumptions());
+    }
+
+    private String hintAboutEdits() {
+        List<String> kept = merge.conflicts().stream()
+                .filter(ThreeWayMerge.Conflict::stays)
+                .map(conflict -> conflict.value().key())
+                .filter(key -> key.field().equals(ValueKey.POLICY))
+                .map(ValueKey::id)
+                .toList();
+        return kept.isEmpty()
+                ? ""
+                : ". These edits stay unless you name them with --overwrite-edit (`overwriteEdits`): "
+                        + String.join(", ", kept);
+    }
+
+    private Assumptions assumptions() {
+        Assumptions stated = declared.assumptions();
+        boolean isOmitted = stated == null || stated.equals(Assumptions.DEFAULTS.ofLiveFleet());
+        boolean isReset = merge.resets(ValueKey.POLICY, ValueKey.ASSUMPTIONS.owner());
+        return stated == null || (isOmitted && !isReset) ? live.assumptions() : stated;
+    }
+
+    private Policy settings(DeclaredPolicy previous) {
+        DeclaredPolicy stated = declared.policy();
+        DeclaredPolicy owned = declared.isPartial() ? DeclaredPolicy.NONE : previous;
+        if (merge.keeps(ValueKey.POLICY, PolicySetting.RINGS.key())) {
+            // Other rings would end the extra windows of the live ones.
+            stated = stated.with(PolicySetting.RINGS, null);
+            owned = owned.with(PolicySetting.RINGS, null);
+        }
+        Policy policy = stated.appliedTo(live.policy(), owned);
+        for (PolicySetting<?> setting : PolicySetting.ALL) {
+            Set<PolicyEntry> entries = new LinkedHashSet<>();
+            Stream.of(policy, live.policy())
+                    .forEach(one -> entries.addAll(
+                            PolicyEntry.of(setting, setting.inEffect(one)).keySet()));
+            for (PolicyEntry entry : entries) {
+                policy = merge.keeps(ValueKey.of(entry)) ? entry.copy(live.policy(), policy) : policy;
             }
         }
+        return policy;
     }
 
-    private static Stream<PolicySetting<?>> settings() {
-        return PolicySetting.ALL.stream()
-                .filter(setting -> setting != PolicySetting.PLACEMENTS)
-                .sorted(Comparator.comparing(PolicySetting::field));
-    }
-
-    private static Stream<PolicySetting<?>> liveOnly() {
-        return settings().filter(setting -> setting.scope() == PolicySetting.Scope.LIVE_ONLY);
-    }
-
-    /// Compares the values in effect, so that stating a default is not a change.
-    private void compare(Action action, PolicySetting<?> setting, Policy from, Policy to) {
-        changes.compare(
-                Subject.POLICY,
-                action,
-                null,
-                setting.field(),
-                text(setting.inEffect(from)),
-                text(setting.inEffect(to)));
-    }
-
-    private void compare(String assumption, Object from, Object to) {
-        changes.compare(Subject.FLEET, Action.CHANGE, null, "assumptions." + assumption, text(from), text(to));
-    }
-
-    private @Nullable String text(@Nullable Object value) {
-        if (FailureGate.AUTO.equals(value)) {
-            return "auto";
+    /// Each machine is assigned on its own, whichever side has decided the rings themselves.
+    private Policy withRings(Policy policy) {
+        Map<String, Integer> ringOf = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        live.policy().assignedRings().forEach((name, ring) -> {
+            if (!merge.resets(ValueKey.RING, name) && !leaves.test(name)) {
+                ringOf.put(name, policy.successorOf(ring, live.policy()));
+            }
+        });
+        ringOf.values().removeIf(ring -> ring < 0);
+        if (declared.policy().rings() != null) {
+            Policy files = declared.policy().ofNewFleet();
+            files.assignedRings().forEach((name, ring) -> {
+                if (!merge.keeps(ValueKey.RING, name)) {
+                    ringOf.put(name, requireRing(policy.successorOf(ring, files), ring, name));
+                }
+            });
         }
-        return value == null ? null : spelling.shown(value);
+        List<Policy.Ring> rings = IntStream.range(0, policy.rings().size())
+                .mapToObj(number -> assigned(policy, number, ringOf))
+                .toList();
+        return rings.equals(policy.rings()) ? policy : policy.with(PolicySetting.RINGS, rings);
+    }
+
+    private int requireRing(int number, String ring, String machine) {
+        if (number < 0) {
+            throw new InvalidInput(
+                    "/policy/rings",
+                    "the files put %s into the ring '%s', which the fleet no longer has%s"
+                            .formatted(machine, ring, hintAboutEdits()));
+        }
+        return number;
+    }
+
+    /// A list of the same members stays as it is, so that the same files change nothing.
+    private Policy.Ring assigned(Policy policy, int number, Map<String, Integer> ringOf) {
+        Policy.Ring ring = policy.rings().get(number);
+        List<String> members = ringOf.entrySet().stream()
+                .filter(entry -> entry.getValue() == number)
+                .map(Map.Entry::getKey)
+                .toList();
+        int liveNumber = live.policy().ringNames().indexOf(policy.ringName(number));
+        List<String> earlier =
+                liveNumber < 0 ? null : live.policy().rings().get(liveNumber).assigned();
+        if (earlier != null && !members.isEmpty() && Set.copyOf(earlier).equals(Set.copyOf(members))) {
+            return ring.assigning(earlier);
+        }
+        return members.isEmpty() && ring.assigned() == null ? ring : ring.assigning(members);
+    }
+
+    private @Nullable List<Placement> placements() {
+        List<Placement> present = live.policy().allPlacements();
+        List<Placement> staying = present.stream()
+                .flatMap(placement -> without(placement, merge::resets))
+                .map(placement -> placement.retaining(leaves.negate()))
+                .toList();
+        List<Placement> stated = declared.placements().stream()
+                .flatMap(placement -> without(placement, merge::keeps))
+                .filter(Placement::hasMembers)
+                .toList();
+        List<Placement> merged = PlacementLists.merged(staying, stated).stream()
+                .filter(Placement::hasMembers)
+                .map(this::withoutResetStaying)
+                .toList();
+        return PlacementChange.between(present, merged).isEmpty()
+                ? live.policy().placements()
+                : merged;
+    }
+
+    /// @param excluded takes a field and its owner
+    private static Stream<Placement> without(Placement placement, BiPredicate<String, String> excluded) {
+        String field = placement.kind().field();
+        if (placement.kind() == Placement.Kind.FAILS_TOGETHER) {
+            return excluded.test(field, placement.name()) ? Stream.empty() : Stream.of(placement);
+        }
+        return Stream.of(placement.retaining(machine -> !excluded.test(field, machine)));
+    }
+
+    private Placement withoutResetStaying(Placement placement) {
+        List<String> staying = placement.staying().stream()
+                .filter(machine -> !merge.resets(ValueKey.MIGRATES, machine))
+                .toList();
+        return new Placement(
+                placement.kind(),
+                placement.name(),
+                placement.host(),
+                placement.machines(),
+                placement.witnesses(),
+                staying);
     }
 }

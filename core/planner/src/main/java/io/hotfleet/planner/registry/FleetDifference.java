@@ -1,215 +1,260 @@
 package io.hotfleet.planner.registry;
 
-import io.hotfleet.domain.apply.Change.Action;
+import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.Change.Subject;
+import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.Changes;
-import io.hotfleet.domain.apply.DeclarationResult;
-import io.hotfleet.domain.apply.FleetPause;
-import io.hotfleet.domain.apply.Review;
-import io.hotfleet.domain.fleet.DeclaredPolicy;
+import io.hotfleet.domain.apply.PolicyDifference;
+import io.hotfleet.domain.cluster.GroupLimits;
+import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.PlacementChange;
+import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.domain.fleet.PolicySetting;
-import io.hotfleet.domain.ring.RingAssignment;
-import io.hotfleet.domain.ring.RingMembers;
-import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.planner.action.NewFreezes;
-import io.hotfleet.planner.action.Wakeups;
-import io.hotfleet.planner.entitlement.Entitlements;
-import io.hotfleet.planner.machine.Member;
-import io.hotfleet.planner.machine.Node;
+import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.message.ChangeText;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.policy.FleetDefinition;
-import io.hotfleet.planner.policy.FleetPlan;
-import io.hotfleet.planner.restart.FleetHold;
-import io.hotfleet.planner.restart.PilotMoves;
-import io.hotfleet.planner.state.FleetTransaction;
-import io.hotfleet.planner.state.MemberStore;
-import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Roster;
-import io.hotfleet.planner.topology.Topology;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Compares a declaration with a live fleet, and makes the fleet match it.
+/// The one difference between two states of a fleet's policy and members. A preview shows it for the state that a
+/// change would leave, and the audit trail stores it for the state that the change has left.
 ///
-/// 1. The comparison refuses whatever can be refused, and writes nothing. A preview ends here, with [#afterwards].
-/// 2. [#apply] stores everything but removals, in the transaction of the comparison.
-/// 3. [#prune] removes machines in batches, and then their clusters. After a failure, the same declaration removes the
-///    rest.
+/// It covers what an export has, apart from facts. The values of a member that is added or removed are part of that
+/// change. The rosters need to have only the members that may differ.
 public final class FleetDifference {
-    private final FleetDeclaration declared;
-    private final long minute;
-    private final Changes changes;
-    private final Membership membership;
-    private final DeclaredMembers members;
-    private final ResultingFleet afterwards;
-    private final DeclaredPolicy owned;
-    private final boolean changed;
-    private final RingAssignment rings;
 
-    /// @param fleet its roster and nodes are still the stored ones
-    private FleetDifference(
-            ResultingFleet fleet,
-            MemberStore.Extent extent,
-            Optional<DeclaredPolicy> previous,
-            long minute,
-            List<FleetHold> holds,
-            Changes changes) {
-        this.declared = fleet.declared();
-        this.minute = minute;
-        this.changes = changes;
-        this.afterwards = fleet;
-        this.membership =
-                new Membership(fleet.plan(), extent, fleet.roster().clusters.values());
-        this.members = new DeclaredMembers(declared, fleet.before(), fleet.roster(), membership, changes);
-        members.compare(fleet.nodes(), minute);
-        DeclaredPolicy kept = declared.isPartial() ? previous.orElse(DeclaredPolicy.NONE) : DeclaredPolicy.NONE;
-        DeclaredPolicy stated = declared.policy().withoutLiveOnly().with(PolicySetting.PLACEMENTS, null);
-        // Tables repeat the live rings only to change their members.
-        boolean ofTables = declared.isPartial() && declared.policy().tables() != null;
-        this.owned = kept.and(ofTables ? DeclaredPolicy.NONE : stated);
-        // Machines move to other rings only because of other changes, so their moves do not count.
-        this.changed =
-                changes.toList().stream().anyMatch(change -> change.action().writes())
-                        || !previous.equals(Optional.of(owned));
-        anticipate(fleet.roster(), fleet.nodes());
-        this.rings =
-                fleet.rings(changes, PilotMoves.of(fleet.plan().definition().policy(), holds, minute));
-        members.windowsKept.addAll(fleet.withRingWindow(rings));
-    }
+    private final Side before;
+    private final Side after;
+    private final Changes changes = new Changes();
+    /// The machines and clusters that are added or removed.
+    private final Set<String> whole = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-    /// Writes the value of a setting for the user.
-    public interface Spelling {
-        String shown(Object value);
-    }
+    private record Side(
+            FleetDefinition definition,
+            Roster roster,
+            Map<String, RegisteredCluster> clusterOf,
+            Map<String, String> ringOf) {
 
-    /// @throws ActionRefused if a machine cannot be changed or removed
-    /// @throws InvalidInput if the resulting policy is contradictory
-    public static FleetDifference of(FleetTransaction in, FleetDeclaration declared, Spelling shown) {
-        Changes changes = new Changes();
-        FleetModel before = in.model();
-        FleetPlan live = before.plan();
-        MemberStore store = in.members();
-        Optional<DeclaredPolicy> previous = store.declared();
-        FleetDefinition definition =
-                new DeclaredDefinition(changes, shown).merged(live.definition(), declared, previous);
-        PolicyChange.requireHeldRings(in, live.definition().policy(), definition.policy(), "/policy/rings");
-        FleetPlan plan = definition.equals(live.definition())
-                ? live
-                : new FleetPlan(definition, live.catalogue(), live.published()).with(live.blocks());
-        Map<Integer, Node> nodes = new HashMap<>(
-                store.nodes(before.topology().machines().map(Member::number).toList()));
-        ResultingFleet fleet = new ResultingFleet(plan, store.roster(), nodes, declared, before);
-        FleetDifference difference = new FleetDifference(
-                fleet, store.extent(), previous, in.minute(), in.holds().all(), changes);
-        new MachineRemoval(in).requireIdle(difference.leaving());
-        new MachineConversions(in).requireIdle(difference.membership.edit.conversions);
-        return difference;
-    }
-
-    /// @param plan has the declared policy and assumptions
-    public static FleetDifference ofNewFleet(
-            String name, FleetPlan plan, long minute, FleetDeclaration declared, Spelling shown) {
-        Changes changes = new Changes();
-        changes.add(Subject.FLEET, Action.ADD, name);
-        new DeclaredDefinition(changes, shown).compareLiveOnly(plan.definition().policy());
-        FleetModel empty = new FleetModel(plan, Topology.NONE, Entitlements.NONE);
-        ResultingFleet fleet = new ResultingFleet(plan, new Roster(), new HashMap<>(), declared, empty);
-        return new FleetDifference(
-                fleet, new MemberStore.Extent(minute, 0, 0), Optional.empty(), minute, List.of(), changes);
-    }
-
-    public ResultingFleet afterwards() {
-        return afterwards;
-    }
-
-    /// The machines that [#prune] removes.
-    private List<String> leaving() {
-        return declared.prunes() ? List.copyOf(members.undeclared) : List.of();
-    }
-
-    /// Without the next updates.
-    public DeclarationResult result(boolean created, @Nullable FleetPause pause) {
-        Policy policy = afterwards.plan().definition().policy();
-        return new DeclarationResult(
-                created,
-                changed,
-                Minutes.instant(minute),
-                pause,
-                changes.toList(),
-                List.of(),
-                policy,
-                RingMembers.of(rings, policy),
-                rings.warnings(),
-                members.reported,
-                members.windowsKept,
-                List.copyOf(members.partnersKept),
-                Review.NONE);
-    }
-
-    public void apply(FleetTransaction in) {
-        if (!changed) {
-            return;
+        Side(FleetDefinition definition, Roster roster) {
+            this(definition, roster, roster.clusterOfNode(), definition.policy().assignedRings());
         }
-        FleetDefinition definition = afterwards.plan().definition();
-        NewFreezes.limitExceptions(in, afterwards.before().plan().definition().policy(), definition.policy());
-        MemberStore store = in.members();
-        membership.write(store);
-        // Reports do not take the fleet's lock, so each node is locked and checked again.
-        Map<Integer, Node> locked = store.lockNodes(members.corrected.keySet().stream()
-                .map(RegisteredMachine::number)
-                .toList());
-        List<MemberStore.Correction> corrections = new ArrayList<>();
-        members.corrected.forEach((machine, start) -> {
-            Node node = Objects.requireNonNull(locked.get(machine.number()));
-            if (DeclaredMembers.hasNotReported(node)) {
-                corrections.add(new MemberStore.Correction(machine, node, start));
+
+        Policy policy() {
+            return definition.policy();
+        }
+    }
+
+    private FleetDifference(Side before, Side after) {
+        this.before = before;
+        this.after = after;
+    }
+
+    /// With every name; see [Changes#shortened].
+    public static List<Change> between(
+            FleetDefinition earlier, Roster earlierMembers, FleetDefinition later, Roster laterMembers) {
+        FleetDifference difference =
+                new FleetDifference(new Side(earlier, earlierMembers), new Side(later, laterMembers));
+        difference.compareAll(Subject.CLUSTER, roster -> roster.clusters, difference::compare);
+        difference.compareAll(Subject.MACHINE, roster -> roster.machines, difference::compare);
+        difference.compareAll(Subject.GROUP, roster -> roster.groups, difference::compare);
+        difference.compareNodes();
+        if (!earlier.equals(later)) {
+            difference.compareDefinitions();
+        }
+        return difference.changes.complete();
+    }
+
+    /// Equal for two previews only if they show the same.
+    public static String fingerprint(List<Change> changes, List<Text> risks) {
+        String shown = changes.toString() + risks.stream().map(Text::text).toList();
+        return UUID.nameUUIDFromBytes(shown.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /// Those that a live fleet stores, by their fields.
+    static Map<String, String> assumptions(Assumptions assumed) {
+        Map<String, String> fields = new TreeMap<>();
+        fields.put(
+                "cumulativeInstall",
+                ChangeWords.value(assumed.cumulativeInstall()).text(Locale.ENGLISH, ZoneOffset.UTC));
+        fields.put("drainPerRole", ChangeWords.value(assumed.drainPerRole()).text(Locale.ENGLISH, ZoneOffset.UTC));
+        fields.put(
+                "hotpatchInstall", ChangeWords.value(assumed.hotpatchInstall()).text(Locale.ENGLISH, ZoneOffset.UTC));
+        fields.put("restart", ChangeWords.value(assumed.restart()).text(Locale.ENGLISH, ZoneOffset.UTC));
+        fields.put("roleInterruptionSeconds", new TreeMap<>(assumed.roleInterruptionSeconds()).toString());
+        return fields;
+    }
+
+    private <T> void compareAll(Subject subject, Function<Roster, Map<String, T>> members, BiConsumer<T, T> compare) {
+        Map<String, T> earlier = members.apply(before.roster());
+        Map<String, T> later = members.apply(after.roster());
+        Set<String> names = new TreeSet<>(earlier.keySet());
+        later.keySet().stream().filter(name -> !earlier.containsKey(name)).forEach(names::add);
+        for (String name : names) {
+            T was = earlier.get(name);
+            T is = later.get(name);
+            if (was != null && is != null) {
+                compare.accept(was, is);
+                continue;
             }
-        });
-        store.correct(corrections);
-        if (!definition.equals(afterwards.before().plan().definition())) {
-            store.define(definition);
-        }
-        store.declare(owned);
-        Wakeups.of(in).fleetChanged();
-    }
-
-    /// @param transaction runs a batch in a new transaction, and returns the machines that it has removed
-    public void prune(Function<Function<FleetTransaction, Set<String>>, Set<String>> transaction) {
-        Set<String> left = new LinkedHashSet<>(leaving());
-        boolean more = declared.prunes() && !(left.isEmpty() && members.undeclaredClusters.isEmpty());
-        while (more) {
-            left.removeAll(transaction.apply(in -> new MachineRemoval(in).prune(left, members.undeclaredClusters)));
-            more = !left.isEmpty();
-        }
-    }
-
-    private void anticipate(Roster roster, Map<Integer, Node> nodes) {
-        roster.apply(membership.edit);
-        membership.edit.conversions.forEach(one -> nodes.computeIfPresent(
-                one.after().number(), (number, node) -> one.node().apply(node)));
-        membership.edit.newMachines.forEach(
-                arrival -> nodes.put(arrival.machine().number(), arrival.node()));
-        members.corrected.forEach((machine, start) -> {
-            roster.machines.put(machine.name(), machine.with(start));
-            nodes.put(machine.number(), start.node(machine.number()));
-        });
-        Map<String, RegisteredCluster> clusterOf = roster.clusterOfNode();
-        for (String name : leaving()) {
-            Optional.ofNullable(roster.machines.remove(name)).ifPresent(machine -> nodes.remove(machine.number()));
-            RegisteredCluster cluster = clusterOf.get(name);
-            if (cluster != null) {
-                roster.clusters.computeIfPresent(cluster.name(), (key, now) -> now.leftBy(name, minute));
+            changes.add(subject, was == null ? Change.Action.ADD : Change.Action.REMOVE, name);
+            if (subject != Subject.GROUP) {
+                whole.add(name);
             }
         }
+    }
+
+    private void compare(RegisteredCluster was, RegisteredCluster is) {
+        BiConsumer<String, Function<RegisteredCluster, @Nullable Object>> field =
+                (name, value) -> compare(Subject.CLUSTER, is.name(), name, value.apply(was), value.apply(is));
+        field.accept(ValueKey.WITNESS, RegisteredCluster::witness);
+        field.accept(ValueKey.WITNESS_HOST, RegisteredCluster::witnessHost);
+        field.accept(ValueKey.CLUSTERED_ROLES, cluster -> String.join(",", cluster.roles()));
+        field.accept(ValueKey.WITHOUT_VOTE, cluster -> String.join(",", cluster.withoutVote()));
+        field.accept(ValueKey.STORAGE_POOL, cluster -> cluster.mode().pool());
+        field.accept(ValueKey.DYNAMIC_QUORUM, cluster -> cluster.mode().dynamic());
+        List<String> names =
+                Stream.concat(is.nodes().stream(), Stream.of(is.name())).toList();
+        compareWindows(Subject.CLUSTER, is.name(), names, was.windowText(), is.windowText());
+    }
+
+    private void compare(RegisteredMachine was, RegisteredMachine is) {
+        String name = is.name();
+        compare(Subject.MACHINE, name, "product", was.product(), is.product());
+        compare(Subject.MACHINE, name, "domain", was.domain(), is.domain());
+        compare(Subject.MACHINE, name, ValueKey.ROLES, was.roles(), is.roles());
+        compare(Subject.MACHINE, name, ValueKey.UPDATE_SOURCE, was.source(), is.source());
+        RegisteredCluster former = before.clusterOf().get(name);
+        RegisteredCluster present = after.clusterOf().get(name);
+        boolean staysInCluster =
+                former != null && present != null && former.name().equals(present.name());
+        if (!staysInCluster) {
+            compareWindows(
+                    Subject.MACHINE,
+                    name,
+                    List.of(name),
+                    former == null ? was.window() : former.windowText(),
+                    present == null ? is.window() : present.windowText());
+        }
+    }
+
+    private void compare(MachineGroup was, MachineGroup is) {
+        BiConsumer<String, Function<MachineGroup, String>> field =
+                (name, value) -> compare(Subject.GROUP, is.name(), name, value.apply(was), value.apply(is));
+        field.accept("kind", group -> group.kind().word());
+        field.accept(ValueKey.MEMBERS, group -> String.join(",", new TreeSet<>(group.machines())));
+        field.accept(
+                GroupLimits.MAX_UNAVAILABLE,
+                group -> Objects.toString(group.limits().maxUnavailable(), "1"));
+        field.accept(
+                GroupLimits.MIN_AVAILABLE,
+                group -> Objects.toString(group.limits().minAvailable(), "0"));
+        field.accept(
+                GroupLimits.PROPOSED, group -> String.valueOf(group.limits().isProposed()));
+    }
+
+    private void compareNodes() {
+        for (String node : namesInEither(Side::clusterOf)) {
+            RegisteredCluster was = before.clusterOf().get(node);
+            RegisteredCluster is = after.clusterOf().get(node);
+            compare(
+                    Subject.MACHINE,
+                    node,
+                    ValueKey.CLUSTER,
+                    was == null ? null : was.name(),
+                    is == null ? null : is.name());
+        }
+    }
+
+    private void compareDefinitions() {
+        new PolicyDifference(before.policy(), after.policy()).all().forEach(changes::add);
+        Map<String, String> assumed = assumptions(after.definition().assumptions());
+        assumptions(before.definition().assumptions())
+                .forEach((field, was) -> changes.compare(
+                        Subject.FLEET, Change.Action.CHANGE, null, "assumptions." + field, was, assumed.get(field)));
+        for (String name : namesInEither(Side::ringOf)) {
+            compare(
+                    Subject.MACHINE,
+                    name,
+                    ValueKey.RING,
+                    before.ringOf().get(name),
+                    after.ringOf().get(name));
+        }
+        for (PlacementChange moved : PlacementChange.between(
+                before.policy().allPlacements(), after.policy().allPlacements())) {
+            Subject subject = moved.field().equals(PlacementChange.WITNESS_PLACE) ? Subject.CLUSTER : Subject.MACHINE;
+            if (!whole.contains(moved.member())) {
+                compare(subject, moved.member(), moved.field(), moved.from(), moved.to());
+            }
+        }
+    }
+
+    /// Without the members that are added or removed.
+    private Set<String> namesInEither(Function<Side, Map<String, ?>> values) {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        names.addAll(values.apply(after).keySet());
+        names.addAll(values.apply(before).keySet());
+        names.removeIf(whole::contains);
+        return names;
+    }
+
+    private void compare(Subject subject, String name, String field, @Nullable Object from, @Nullable Object to) {
+        changes.compare(subject, Change.Action.CHANGE, name, field, from, to);
+    }
+
+    /// @param ringNames the names under which a ring may have the subject
+    private void compareWindows(
+            Subject subject, String name, List<String> ringNames, @Nullable String from, @Nullable String to) {
+        if (!Objects.equals(from, to)) {
+            changes.add(new Change(
+                    subject,
+                    Change.Action.CHANGE,
+                    ValueKey.WINDOW,
+                    from,
+                    to,
+                    1,
+                    List.of(name),
+                    from == null ? Text.of(inheritedWindow(before, ringNames)) : null,
+                    to == null ? Text.of(inheritedWindow(after, ringNames)) : null));
+        }
+    }
+
+    /// It reads only the policy, so the ring of a machine that is not assigned is known only if that makes no
+    /// difference.
+    private static Message inheritedWindow(Side side, List<String> names) {
+        Policy policy = side.policy();
+        List<Optional<String>> possible = names.stream()
+                .flatMap(name -> Stream.ofNullable(side.ringOf().get(name)))
+                .findFirst()
+                .map(List::of)
+                .orElseGet(policy::ringNames)
+                .stream()
+                .map(ring -> Optional.ofNullable(policy.allRingWindows().get(ring)))
+                .distinct()
+                .toList();
+        if (possible.size() > 1) {
+            return ChangeText.VALUE_WINDOW_OF_RING.of();
+        }
+        return possible.getFirst()
+                .map(window -> ChangeText.VALUE_OF_RING.of(
+                        Window.of(Window.parse(window).resolve(policy)).words()))
+                .orElseGet(ChangeText.VALUE_ANY_TIME::of);
     }
 }

@@ -1,7 +1,10 @@
 package io.hotfleet.planner.registry;
 
+import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.apply.PolicyDifference;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.PlacementChange;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.message.ChangeText;
@@ -29,10 +32,20 @@ import java.util.stream.Stream;
 /// The protections that a change of the policy or the members removes, the machines that it takes out of a hold or a
 /// freeze, and the groups that it leaves unable to restart.
 public record LostProtections(FleetSettings before, FleetSettings after, List<FleetHold> holds) {
+
+    /// That lose a member, and get a sentence each.
+    private static final int GROUPS_MAX = 50;
+
     public List<Message> all() {
         Stream<Message> settings = PolicySetting.ALL.stream()
                 .filter(setting -> setting.isWeakened(before.policy(), after.policy()))
-                .map(setting -> ChangeWords.of(setting, before.policy(), after.policy()));
+                .map(setting -> Message.joined(
+                        "; ",
+                        new PolicyDifference(before.policy(), after.policy())
+                                .of(setting).stream()
+                                        .filter(change -> isLoss(setting, change))
+                                        .map(Change::sentence)
+                                        .toList()));
         Stream<Message> lost = Stream.concat(
                 Stream.concat(settings, lostByMembers().stream())
                         .map(one -> CommonText.EXPLAINED.of(ChangeText.NOTE_PROTECTION_REMOVED.of(), one)),
@@ -43,6 +56,65 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                 ? lost.toList()
                 : Stream.concat(lost, Stream.of(ChangeText.NOTE_GROUP_TOO_SMALL.of(ChangeWords.names(stuck))))
                         .toList();
+    }
+
+    /// A further freeze is no loss, although it may come with the end of another.
+    private static boolean isLoss(PolicySetting<?> setting, Change change) {
+        return setting != PolicySetting.FREEZES || change.from() != null;
+    }
+
+    /// The members of groups that leave the fleet.
+    List<String> leavingMembers() {
+        return before.roster().groups.values().stream()
+                .flatMap(group -> leaving(group).stream())
+                .distinct()
+                .limit(GROUPS_MAX)
+                .toList();
+    }
+
+    private List<String> leaving(MachineGroup group) {
+        return group.machines().stream()
+                .filter(name -> before.topology().find(name).isPresent()
+                        && after.topology().find(name).isEmpty())
+                .toList();
+    }
+
+    private List<Message> lostMembers() {
+        List<MachineGroup> losing = before.roster().groups.values().stream()
+                .filter(group -> !leaving(group).isEmpty())
+                .toList();
+        List<Message> lost = new ArrayList<>();
+        for (MachineGroup group : losing.subList(0, Math.min(losing.size(), GROUPS_MAX))) {
+            List<String> left = Stream.ofNullable(after.roster().groups.get(group.name()))
+                    .flatMap(now -> now.machines().stream())
+                    .filter(name -> after.topology().find(name).isPresent())
+                    .toList();
+            Message gone = ChangeWords.names(leaving(group));
+            lost.add(
+                    left.isEmpty()
+                            ? ChangeText.LOSES_ALL_MEMBERS.of(group.name(), gone)
+                            : ChangeText.LOSES_MEMBER.of(group.name(), gone, ChangeWords.names(left)));
+        }
+        if (losing.size() > GROUPS_MAX) {
+            lost.add(ChangeText.LOSES_MEMBERS_OF_MORE.of(ChangeWords.names(
+                    losing.stream().skip(GROUPS_MAX).map(MachineGroup::name).toList())));
+        }
+        return lost;
+    }
+
+    /// A member that leaves the fleet needs no place.
+    private List<Message> lostPlaces() {
+        Map<String, List<String>> byField = new TreeMap<>();
+        PlacementChange.between(before.policy().allPlacements(), after.policy().allPlacements()).stream()
+                .filter(change -> change.removes())
+                .filter(change -> after.topology().find(change.member()).isPresent()
+                        || after.roster().clusters.containsKey(change.member()))
+                .forEach(change -> byField.computeIfAbsent(change.field(), absent -> new ArrayList<>())
+                        .add(change.member()));
+        return byField.entrySet().stream()
+                .map(field -> ChangeText.LOSES_PLACE.of(
+                        ChangeText.field(field.getKey()), ChangeWords.names(field.getValue())))
+                .toList();
     }
 
     private static List<String> groupsWithoutSpare(FleetSettings fleet) {
@@ -67,6 +139,8 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                 roster.machines.keySet().stream()
                         .filter(name -> !next.machines.containsKey(name))
                         .toList());
+        lost.addAll(lostMembers());
+        lost.addAll(lostPlaces());
         add.accept(ChangeText.LOSES_PEERS, nodesAndClaimants(machine -> losesPeers(machine) && !staysApart(machine)));
         add.accept(ChangeText.LOSES_CLUSTER, nodesAndClaimants(this::staysApart));
         add.accept(
@@ -117,7 +191,7 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
         return lost;
     }
 
-    /// The loss of a declared placement is that of a setting.
+    /// The guests whose hosts had reported them.
     private List<String> dismissedGuests() {
         Topology now = after.topology();
         return before.topology().dependencies().serviceMap().placements().guests().stream()
@@ -175,11 +249,19 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
         before.policy().allFreezes().stream()
                 .filter(freeze -> freeze.ring() != null)
                 .forEach(freeze -> released.put(
-                        freeze.name(), noLonger((unit, policy) -> freeze.covers(policy.ringName(unit.ring())))));
+                        freeze.name(), noLonger((unit, policy) -> freeze.covers(formerName(policy, unit.ring())))));
         return released.entrySet().stream()
                 .filter(hold -> !hold.getValue().isEmpty())
                 .map(hold -> ChangeText.HOLD_LOSES.of(hold.getKey(), ChangeWords.names(hold.getValue())))
                 .toList();
+    }
+
+    /// The name that a ring had before the change, which may have renamed it.
+    private String formerName(Policy policy, int ring) {
+        return before.policy().ringNames().stream()
+                .filter(name -> policy.successorOf(name, before.policy()) == ring)
+                .findAny()
+                .orElseGet(() -> policy.ringName(ring));
     }
 
     /// The machines of the units for which this is true before the change, but not after it.

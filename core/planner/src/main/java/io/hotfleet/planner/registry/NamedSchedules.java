@@ -1,8 +1,6 @@
 package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.InvalidInput;
-import io.hotfleet.domain.apply.Change;
-import io.hotfleet.domain.apply.Changes;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
@@ -55,11 +53,11 @@ final class NamedSchedules {
     }
 
     /// Moves the windows of some clusters and stand-alone machines.
-    void move(Roster live, Set<String> clusters, Set<String> machines, Membership membership, Changes changes) {
+    void move(Roster live, Set<String> clusters, Set<String> machines, Membership membership) {
         for (String name : clusters) {
             RegisteredCluster cluster = membership.cluster(name);
             MaintenanceWindow now = current(name, cluster.window());
-            if (changes.compare(Change.Subject.CLUSTER, Change.Action.CHANGE, name, "window", cluster.window(), now)) {
+            if (!Objects.equals(cluster.window(), now)) {
                 membership.change(cluster.with(now));
             }
         }
@@ -67,13 +65,7 @@ final class NamedSchedules {
         for (RegisteredMachine machine : live.machines.values()) {
             if (machines.contains(machine.name()) && !nodes.contains(machine.name())) {
                 String now = currentText(machine.name(), machine.window());
-                if (changes.compare(
-                        Change.Subject.MACHINE,
-                        Change.Action.CHANGE,
-                        machine.name(),
-                        "window",
-                        machine.window(),
-                        now)) {
+                if (!Objects.equals(machine.window(), now)) {
                     membership.change(machine.with(machine.roles(), now, machine.source()));
                 }
             }

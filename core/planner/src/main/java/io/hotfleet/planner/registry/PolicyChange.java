@@ -2,7 +2,6 @@ package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.Names;
-import io.hotfleet.domain.apply.Changes;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.ring.RingAssignment;
@@ -48,7 +47,7 @@ public final class PolicyChange {
             Membership membership =
                     new Membership(in.model().plan(), in.members().extent(), roster.clusters.values());
             NamedSchedules schedules = new NamedSchedules(policy);
-            schedules.move(roster, roster.clusters.keySet(), roster.machines.keySet(), membership, new Changes());
+            schedules.move(roster, roster.clusters.keySet(), roster.machines.keySet(), membership);
             keepWindows(exposed, schedules, roster, membership);
             membership.write(in.members());
         }
@@ -63,7 +62,7 @@ public final class PolicyChange {
         }
         Topology topology = in.model().topology();
         RingAssignment after = topology.assignment(before, policy);
-        Set<String> withoutWindow = ringNames(policy).stream()
+        Set<String> withoutWindow = policy.ringNames().stream()
                 .filter(ring -> !policy.allRingWindows().containsKey(ring))
                 .collect(Collectors.toSet());
         List<Unit> units = topology.units().toList();
@@ -94,8 +93,8 @@ public final class PolicyChange {
 
     /// A hold names its ring, as a freeze does, and would cover nothing without it.
     static void requireHeldRings(FleetTransaction in, Policy before, Policy after, String where) {
-        List<String> rings = ringNames(after);
-        List<String> lost = ringNames(before).stream()
+        List<String> rings = after.ringNames();
+        List<String> lost = before.ringNames().stream()
                 .filter(ring -> Names.find(rings, ring).isEmpty())
                 .toList();
         if (lost.isEmpty()) {
@@ -114,12 +113,6 @@ public final class PolicyChange {
         if (!violations.isEmpty()) {
             throw new InvalidInput(violations);
         }
-    }
-
-    private static List<String> ringNames(Policy policy) {
-        return IntStream.range(0, policy.rings().size())
-                .mapToObj(policy::ringName)
-                .toList();
     }
 
     static void requireNoConflict(RingAssignment assignment, String where) {

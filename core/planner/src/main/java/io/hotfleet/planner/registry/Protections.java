@@ -11,7 +11,8 @@ final class Protections {
         boolean needsNoHost = after.witness().equals("cloud") || after.witness().equals("disk");
         boolean hadWitness =
                 !before.witness().equals("none") && !before.witness().equals(StatedCluster.UNKNOWN_WITNESS);
-        return (hadWitness && after.witness().equals("none"))
+        boolean hasWitness = !after.witness().equals("none") && !after.witness().equals(StatedCluster.UNKNOWN_WITNESS);
+        return (hadWitness && !hasWitness)
                 || (before.witnessHost() != null && after.witnessHost() == null && !needsNoHost)
                 || (before.mode().pool() && !after.mode().pool())
                 || (!before.mode().dynamic() && after.mode().dynamic());

@@ -1,11 +1,7 @@
 package io.hotfleet.planner.registry;
 
-import io.hotfleet.domain.apply.Change.Action;
-import io.hotfleet.domain.apply.Change.Subject;
-import io.hotfleet.domain.apply.Changes;
 import io.hotfleet.domain.apply.NextUpdate;
 import io.hotfleet.domain.cluster.ControllerDomains;
-import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.ring.RingAssignment;
@@ -45,22 +41,10 @@ public record ResultingFleet(
         return NextUpdates.of(plan, candidates(topology(policy())), minute);
     }
 
-    /// @param changes receives the machines that move to another ring
-    RingAssignment rings(Changes changes, RingAssignment.Moves moves) {
+    RingAssignment rings(RingAssignment.Moves moves) {
         RingAssignment rings =
                 RingAssignment.of(ringUnits(), policy(), plan.definition().seed(), moves);
         PolicyChange.requireNoConflict(rings, "/policy/order");
-        Topology live = before.topology();
-        for (int unit = 0; unit < rings.units().size(); unit++) {
-            String to = policy().ringName(rings.ring(unit));
-            for (String name : rings.units().get(unit).machines()) {
-                live.find(name)
-                        .map(member -> live.ring(live.unitNumberOf(member.number())))
-                        .map(before.plan().definition().policy()::ringName)
-                        .ifPresent(from -> changes.compare(Subject.MACHINE, Action.CHANGE, name, "ring", from, to));
-            }
-        }
-        compareRingWindows(rings, changes);
         return rings;
     }
 
@@ -71,31 +55,6 @@ public record ResultingFleet(
                 .boxed()
                 .flatMap(unit -> rings.units().get(unit).machines().stream())
                 .toList();
-    }
-
-    /// Lists the units whose window moves with their ring. [DeclaredMembers] lists their own windows.
-    private void compareRingWindows(RingAssignment rings, Changes changes) {
-        List<MaintenanceWindow> were = before.plan().definition().policy().windowsOfRings();
-        List<MaintenanceWindow> are = policy().windowsOfRings();
-        Topology live = before.topology();
-        for (int i = 0; i < rings.units().size(); i++) {
-            RingUnit unit = rings.units().get(i);
-            Unit was = unit.window() != null
-                    ? null
-                    : live.find(unit.machines().getFirst())
-                            .map(member -> live.unitOf(member.number()))
-                            .orElse(null);
-            MaintenanceWindow now = are.get(rings.ring(i));
-            if (was != null && (now != null || Objects.equals(was.regularWindow(), were.get(was.ring())))) {
-                changes.compare(
-                        unit.cluster() ? Subject.CLUSTER : Subject.MACHINE,
-                        Action.CHANGE,
-                        unit.name(),
-                        "window",
-                        was.regularWindow(),
-                        now);
-            }
-        }
     }
 
     private List<RingUnit> ringUnits() {

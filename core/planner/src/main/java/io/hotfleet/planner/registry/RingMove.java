@@ -10,7 +10,6 @@ import io.hotfleet.planner.unit.Unit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Assigns units to a ring by name, which takes precedence over patterns, roles and shares.
@@ -31,9 +30,7 @@ public final class RingMove {
 
     /// @param units the names under which other rings may have the machines
     static Policy of(Policy policy, List<String> machines, List<String> units, String ring) {
-        List<String> names = IntStream.range(0, policy.rings().size())
-                .mapToObj(policy::ringName)
-                .toList();
+        List<String> names = policy.ringNames();
         String known = Names.find(names, ring)
                 .orElseThrow(() ->
                         new InvalidInput("/ring", "'%s' is not one of %s".formatted(ring, String.join(", ", names))));

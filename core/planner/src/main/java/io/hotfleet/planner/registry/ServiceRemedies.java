@@ -1,6 +1,7 @@
 package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.NaturalOrder;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.Placements;
 import io.hotfleet.planner.cluster.Quorum;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.NullMarked;
 /// Finds a remedy for each endangered service of [ServiceRisks].
 ///
 /// The moves form one list. Each service is tried with the moves of the earlier ones, and keeps its own only if no host
-/// stops it afterwards. A guest never joins a partner from another of its services, so no move undoes an earlier one.
+/// stops it afterwards. A guest never joins the host or site of a partner from another of its services, so no move
+/// undoes an earlier one. `stress` tests these same moves.
 @NullMarked
 public final class ServiceRemedies {
     private final ServiceRisks risks;
@@ -38,6 +40,8 @@ public final class ServiceRemedies {
 
     private final Map<Integer, Move> moves = new HashMap<>();
     private final Map<String, Integer> guestCounts = new HashMap<>();
+    private final Map<String, Integer> arrivals = new HashMap<>();
+    private final Map<Integer, Set<String>> locations = new HashMap<>();
     private final Map<Service, Remedy> remedies = new HashMap<>();
 
     @Schema(name = "ServiceRemedy")
@@ -62,7 +66,9 @@ public final class ServiceRemedies {
     /// @param machine 0 for a host outside the fleet
     /// @param witnesses the units of the clusters whose witness goes down with it
     /// @param downWith the hosts whose failure takes its guests down, including itself
-    private record Host(String name, int machine, Set<Integer> witnesses, Set<String> downWith) {}
+    /// @param locations its site and rack. A host outside the fleet is where its guests are
+    private record Host(
+            String name, int machine, Set<Integer> witnesses, Set<String> downWith, Set<String> locations) {}
 
     private ServiceRemedies(ServiceRisks risks) {
         this.risks = risks;
@@ -71,6 +77,7 @@ public final class ServiceRemedies {
 
     public static ServiceRemedies of(ServiceRisks risks) {
         ServiceRemedies found = new ServiceRemedies(risks);
+        found.findLocations();
         found.findHosts();
         for (Risk risk : risks.all()) {
             if (risk.verdict() == Verdict.ENDANGERED) {
@@ -85,7 +92,12 @@ public final class ServiceRemedies {
         return Optional.ofNullable(remedies.get(service));
     }
 
-    /// Those that have a guest, and the other nodes of their clusters, in order of name.
+    /// Those of all remedies. A guest has at most one.
+    public List<Move> moves() {
+        return List.copyOf(moves.values());
+    }
+
+    /// Those that have a guest or the role Hyper-V, and the other nodes of their clusters, in order of name.
     public List<String> hosts() {
         return List.copyOf(hosts.keySet());
     }
@@ -97,6 +109,7 @@ public final class ServiceRemedies {
         for (Placements.Guest guest : map.placements().guests()) {
             machines.put(services.name(guest.host().machine()), guest.host().machine());
         }
+        risks.hypervisors().forEach(host -> machines.put(services.name(host), host));
         for (int host : List.copyOf(machines.values())) {
             clustersOf(host).stream()
                     .flatMap(cluster -> cluster.members().stream())
@@ -111,12 +124,26 @@ public final class ServiceRemedies {
             loss.machines().forEach(machine -> add(downWith, machine, host));
             loss.services().forEach(service -> add(stoppedBy, service, host));
         });
+
         losses.forEach((name, loss) -> {
             int machine = machines.getOrDefault(name, 0);
             Set<String> above = new HashSet<>(downWith.getOrDefault(machine, Set.of(name)));
             clustersOf(machine).forEach(cluster -> above.addAll(stoppedBy.getOrDefault(cluster, Set.of())));
-            hosts.put(name, new Host(name, machine, loss.witnesses(), above));
+            Set<String> where = new HashSet<>();
+            loss.machines().forEach(down -> where.addAll(locations.getOrDefault(down, Set.of())));
+            hosts.put(name, new Host(name, machine, loss.witnesses(), above, where));
         });
+    }
+
+    private void findLocations() {
+        for (Placements.Domain domain : map.placements().domains()) {
+            Placement.Kind kind = domain.spec().kind();
+            if (kind == Placement.Kind.SITE || kind == Placement.Kind.RACK) {
+                domain.machines()
+                        .forEach(place ->
+                                add(locations, place.machine(), domain.spec().name()));
+            }
+        }
     }
 
     private Remedy search(Risk risk) {
@@ -156,7 +183,7 @@ public final class ServiceRemedies {
             return false;
         }
         moved.forEach(machine ->
-                guestCounts.merge(Objects.requireNonNull(moves.get(machine)).to(), 1, Integer::sum));
+                arrivals.merge(Objects.requireNonNull(moves.get(machine)).to(), 1, Integer::sum));
         return true;
     }
 
@@ -170,34 +197,58 @@ public final class ServiceRemedies {
 
     /// A guest cannot simply move between Hyper-V, which is in the fleet, and another hypervisor.
     private Optional<Host> target(Place guest, Host from, Service service) {
-        Set<String> taken = hostsOfOtherPartners(guest, service);
+        List<Service> others = map.servicesOf(guest.machine()).stream()
+                .filter(other -> !other.equals(service) && map.originalOf(other).isEmpty())
+                .toList();
+        Set<String> taken = new HashSet<>();
+        Set<String> takenLocations = new HashSet<>();
+        for (Place partner : partnersToAvoid(guest, service, others)) {
+            taken.addAll(takenDownBy(partner));
+            takenLocations.addAll(locations.getOrDefault(partner.machine(), Set.of()));
+        }
+        takenLocations.removeAll(from.locations());
         Map<String, Set<Integer>> own = participantsByHost(service);
         Set<Integer> peers = clustersOf(from.machine()).stream()
                 .flatMap(cluster -> cluster.members().stream())
                 .map(Place::machine)
                 .collect(Collectors.toSet());
+        // Where the clusters of hosts outside the fleet are unknown, their names usually differ only in a number.
+        String stem = from.name().replaceFirst("\\d*(\\..*)?$", "");
         return hosts.values().stream()
                 .filter(to -> (to.machine() == 0) == (from.machine() == 0))
                 .filter(to -> !to.downWith().contains(from.name()) && Collections.disjoint(to.downWith(), taken))
+                .filter(to -> Collections.disjoint(to.locations(), takenLocations))
                 .sorted(Comparator.<Host>comparingInt(
                                 to -> own.getOrDefault(to.name(), Set.of()).size())
                         .thenComparing(to -> !peers.contains(to.machine()))
+                        .thenComparing(to ->
+                                !from.locations().isEmpty() && Collections.disjoint(from.locations(), to.locations()))
+                        .thenComparing(to -> !to.name().startsWith(stem))
+                        .thenComparingInt(to -> arrivals.getOrDefault(to.name(), 0))
                         .thenComparingInt(to -> guestCounts.getOrDefault(to.name(), 0)))
-                .filter(to -> {
-                    Set<Integer> there = new HashSet<>(own.getOrDefault(to.name(), Set.of()));
-                    there.add(guest.machine());
-                    return !stops(to, service, there);
-                })
+                .filter(to -> !wouldStop(to, service, guest))
+                .filter(to ->
+                        others.stream().noneMatch(other -> isItsCluster(other, service) && wouldStop(to, other, guest)))
                 .findFirst();
     }
 
-    private Set<String> hostsOfOtherPartners(Place guest, Service service) {
-        return map.servicesOf(guest.machine()).stream()
-                .filter(other -> !other.equals(service) && map.originalOf(other).isEmpty())
+    /// The replicas of a group can only be spread over the hosts of their cluster's nodes, so those do not count.
+    private static List<Place> partnersToAvoid(Place guest, Service service, List<Service> others) {
+        return others.stream()
+                .filter(other -> !isItsCluster(other, service))
                 .flatMap(other -> other.participants().stream())
                 .filter(partner -> !partner.equals(guest))
-                .flatMap(partner -> takenDownBy(partner).stream())
-                .collect(Collectors.toSet());
+                .toList();
+    }
+
+    private static boolean isItsCluster(Service other, Service group) {
+        return other.votes() != null && group.votes() == null && other.members().containsAll(group.members());
+    }
+
+    private boolean wouldStop(Host host, Service service, Place arriving) {
+        Set<Integer> there = new HashSet<>(participantsOn(host, service));
+        there.add(arriving.machine());
+        return stops(host, service, there);
     }
 
     private boolean survivesWithIndependentWitness(Service cluster) {

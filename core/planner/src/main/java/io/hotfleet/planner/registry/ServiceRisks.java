@@ -9,6 +9,7 @@ import io.hotfleet.planner.cluster.Placements;
 import io.hotfleet.planner.cluster.Service;
 import io.hotfleet.planner.cluster.ServiceMap;
 import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +31,7 @@ public final class ServiceRisks {
     private final Map<Integer, SortedSet<String>> hostsOfMachine = new HashMap<>();
     private final Set<Integer> onUnknownNode = new HashSet<>();
     private final List<Risk> all = new ArrayList<>();
+    private final List<Integer> hypervisors = new ArrayList<>();
 
     @Schema(name = "ServiceVerdict")
     public enum Verdict {
@@ -60,6 +62,8 @@ public final class ServiceRisks {
                 PresentServices.allUp(topology, withSoleControllers(topology)),
                 topology.dependencies().serviceMap().allowingOutagesOfDomains(policy));
         risks.findHosts();
+        topology.machinesLike(member -> member.roles().contains(MachineRole.HYPER_V))
+                .forEach(member -> risks.hypervisors.add(member.number()));
         Map<Service, List<String>> stopping = risks.services.stoppingHosts();
         for (Service service : risks.map().services()) {
             if (risks.map().originalOf(service).isEmpty()) {
@@ -95,6 +99,11 @@ public final class ServiceRisks {
 
     public PresentServices services() {
         return services;
+    }
+
+    /// The machines with the role Hyper-V, whether or not they have a guest.
+    List<Integer> hypervisors() {
+        return hypervisors;
     }
 
     /// Several if the declaration and the reports disagree. It is a cluster if the node is unknown.

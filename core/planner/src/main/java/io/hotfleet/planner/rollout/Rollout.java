@@ -12,6 +12,7 @@ import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.YearMonth;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -87,6 +88,16 @@ public record Rollout(
                 .flatMap(offer -> offer.rows().stream())
                 .map(Offer.Dated::release)
                 .filter(release -> plan.definition().strategy().hotpatches() || !release.patchesInMemory())
+                .toList();
+    }
+
+    /// Those that are active, have open findings, or are of the latest month; the newest first.
+    public static List<Rollout> ofInterest(List<Rollout> all, FleetPlan plan, long minute) {
+        return all.stream()
+                .filter(rollout -> !rollout.state().ended()
+                        || !rollout.findings().open().isEmpty()
+                        || rollout.isCurrent(plan, minute))
+                .sorted(Comparator.comparingLong(Rollout::appeared).reversed())
                 .toList();
     }
 

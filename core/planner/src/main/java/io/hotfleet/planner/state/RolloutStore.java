@@ -23,4 +23,7 @@ public interface RolloutStore extends StateReader.RolloutReader {
 
     /// @param undone the rollout whose undo makes the block; null for a block by itself
     void block(@Nullable RolloutId undone, String kb, Blocks.Block block, Instant real);
+
+    /// Those in effect, including any that this transaction has written.
+    Blocks blocks();
 }

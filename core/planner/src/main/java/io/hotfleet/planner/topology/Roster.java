@@ -66,6 +66,14 @@ public final class Roster {
         }
     }
 
+    public Roster copy() {
+        Roster copy = new Roster();
+        copy.clusters.putAll(clusters);
+        copy.machines.putAll(machines);
+        copy.groups.putAll(groups);
+        return copy;
+    }
+
     public void apply(Edit edit) {
         edit.clusters().forEach(cluster -> clusters.put(cluster.name(), cluster));
         edit.removedClusters.forEach(clusters::remove);

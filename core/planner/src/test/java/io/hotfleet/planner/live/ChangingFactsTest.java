@@ -21,10 +21,12 @@ import io.hotfleet.planner.problem.MissingOffers;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.registry.AppliedValues;
+import io.hotfleet.planner.registry.EditChoices;
 import io.hotfleet.planner.registry.FleetDeclaration;
-import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.registry.Reconciliation;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.MachineSpec;
 import java.time.Duration;
@@ -167,7 +169,7 @@ class ChangingFactsTest extends FleetStory {
                 .map(name -> new FleetDeclaration.Machine(guessed(name, Standing.Told.UNKNOWN), true, true, () -> name))
                 .toList();
 
-        FleetDifference.of(
+        Reconciliation.of(
                         fleet,
                         new FleetDeclaration(
                                 DeclaredPolicy.NONE,
@@ -179,8 +181,10 @@ class ChangingFactsTest extends FleetStory {
                                 false,
                                 false,
                                 true,
+                                EditChoices.NONE,
+                                null,
                                 Set.of()),
-                        String::valueOf)
+                        AppliedValues.NONE)
                 .apply(fleet);
 
         assertThat(List.of("stated", "vm-1"))

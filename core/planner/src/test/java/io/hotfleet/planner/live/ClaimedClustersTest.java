@@ -8,12 +8,14 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.registry.AppliedValues;
+import io.hotfleet.planner.registry.EditChoices;
 import io.hotfleet.planner.registry.FleetDeclaration;
-import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.FleetSettings;
 import io.hotfleet.planner.registry.LostProtections;
 import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.registry.Reconciliation;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.MachineSpec;
 import io.hotfleet.planner.topology.StatedCluster;
@@ -201,7 +203,7 @@ class ClaimedClustersTest extends FleetStory {
             nodes.forEach(node -> machines.add(declared(node, cluster)));
         });
         Stream.of(standAlone).forEach(name -> machines.add(declared(name, null)));
-        FleetDifference difference = FleetDifference.of(
+        Reconciliation difference = Reconciliation.of(
                 fleet,
                 new FleetDeclaration(
                         DeclaredPolicy.NONE,
@@ -213,8 +215,10 @@ class ClaimedClustersTest extends FleetStory {
                         false,
                         true,
                         false,
+                        EditChoices.NONE,
+                        null,
                         Set.of()),
-                String::valueOf);
+                AppliedValues.NONE);
         FleetSettings before = FleetSettings.of(fleet);
         difference.apply(fleet);
         difference.prune(batch -> batch.apply(fleet));

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.apply.ProtectionOutcome;
@@ -9,11 +10,13 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
-import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.ahead.ChangeTrial;
 import io.hotfleet.planner.ahead.FleetChange;
+import io.hotfleet.planner.month.DecisionOption.Choice;
+import io.hotfleet.planner.month.MonthDecisions;
+import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.RolloutId;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,10 +82,7 @@ class DecisionPreviewTest extends FleetStory {
     void sequenceDoesWhatItsPreviewShowed() {
         ChangePreview preview = preview(ALL);
 
-        steer(FEBRUARY).undo();
-        new CumulativeSteering(steer(FEBRUARY)).choose(List.of(), preview.fingerprint());
-        END_PAUSE.applyTo(fleet);
-        steer(OLDER_FEBRUARY).resume();
+        decide(Choice.CUMULATIVE, false, digest(Choice.CUMULATIVE));
         issued.clear();
         LocalDate lastWork = null;
         while (now.isBefore(Instant.parse("2025-03-10T00:00:00Z"))) {
@@ -99,6 +99,61 @@ class DecisionPreviewTest extends FleetStory {
         assertThat(preview.outcome().machines()).isEqualTo(4);
         assertThat(unprotected(preview.outcome())).containsExactly("On hold: [s-4]");
         assertThat(preview.risks()).map(Text::text).noneMatch(risk -> risk.contains("until you resume"));
+    }
+
+    @Test
+    void serverThatJoinsAfterThePreviewOutdatesTheWholeDecision() {
+        String digest = digest(Choice.CUMULATIVE);
+        servers("new", 1);
+
+        assertThatThrownBy(() -> decide(Choice.CUMULATIVE, false, digest))
+                .hasMessageContaining("changed since the preview");
+
+        settle();
+        assertThat(status(FEBRUARY)).isEqualTo("STOPPED");
+        assertThat(fleet.model().plan().blocks().isEmpty()).isTrue();
+    }
+
+    @Test
+    void productThatFailsAfterThePreviewIsNotResumed() {
+        String undo = digest(Choice.UNDO);
+
+        crash("old-1");
+
+        assertThat(new MonthDecisions(fleet.context())
+                        .awaited(false)
+                        .getFirst()
+                        .option(Choice.UNDO)
+                        .orElseThrow()
+                        .covered())
+                .as("a product that has failed since the last round is not resumed")
+                .isEmpty();
+        assertThat(digest(Choice.UNDO)).isNotEqualTo(undo);
+    }
+
+    @Test
+    void undoAloneLeavesTheOlderProductHeld() {
+        decide(Choice.UNDO, true, null);
+        settle();
+        assertThat(status(OLDER_FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");
+
+        decide(Choice.RELEASE, false, digest(Choice.RELEASE));
+        workUntil("2025-02-24T00:00:00Z");
+        assertThat(node("old-2").kb()).isEqualTo(OLDER_UPDATE);
+    }
+
+    private String digest(Choice choice) {
+        return new MonthDecisions(fleet.context())
+                .awaited(false)
+                .getFirst()
+                .option(choice)
+                .orElseThrow()
+                .digest();
+    }
+
+    private void decide(Choice choice, boolean alone, String digest) {
+        new MonthDecisions(fleet.context())
+                .decide(new RolloutId(FEBRUARY), choice, alone, digest, new Remark("operator", null));
     }
 
     @Test

@@ -7,9 +7,11 @@ import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.problem.ProblemKind;
+import io.hotfleet.planner.registry.AppliedValues;
+import io.hotfleet.planner.registry.EditChoices;
 import io.hotfleet.planner.registry.FleetDeclaration;
-import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.registry.Reconciliation;
 import io.hotfleet.planner.topology.MachineSpec;
 import io.hotfleet.planner.topology.ServingGroups;
 import java.util.List;
@@ -42,7 +44,7 @@ class SeveralDomainsTest extends HostStory {
         place("hv-1", "dc-1", "dc-2");
         Map<String, String> domains = Map.of("dc-1", "corp.example", "dc-2", "corp.example", "shop-1", "shop.example");
 
-        FleetDifference difference = declare(domains);
+        Reconciliation difference = declare(domains);
 
         assertThat(difference.result(false, null).changes())
                 .filteredOn(change -> "domain".equals(change.field()))
@@ -61,7 +63,7 @@ class SeveralDomainsTest extends HostStory {
         difference.apply(fleet);
 
         assertThat(isHeld("hv-1")).isTrue();
-        assertThat(declare(domains).result(false, null).changed()).isFalse();
+        assertThat(declare(domains).result(false, null).changes()).noneMatch(change -> "domain".equals(change.field()));
     }
 
     @Test
@@ -158,13 +160,13 @@ class SeveralDomainsTest extends HostStory {
         servers("shop", 1);
     }
 
-    private FleetDifference declare(Map<String, String> domains) {
+    private Reconciliation declare(Map<String, String> domains) {
         Standing.Told told = new Standing.Told(PRODUCT, installed, null, true);
         List<FleetDeclaration.Machine> machines = domains.keySet().stream()
                 .map(name -> new MachineSpec(name, told, roles, null, null, null).withDomain(domains.get(name)))
                 .map(spec -> new FleetDeclaration.Machine(spec, false, false, spec::name))
                 .toList();
-        return FleetDifference.of(
+        return Reconciliation.of(
                 fleet,
                 new FleetDeclaration(
                         DeclaredPolicy.NONE,
@@ -176,8 +178,10 @@ class SeveralDomainsTest extends HostStory {
                         false,
                         false,
                         true,
+                        EditChoices.NONE,
+                        null,
                         Set.of()),
-                String::valueOf);
+                AppliedValues.NONE);
     }
 
     private void reportDomains() {

@@ -35,6 +35,7 @@ final class Coverage {
         /// A controller restarts while another one is down, in a fleet with several domains.
         LOST_CONTROLLER(0, 500),
         SLOT_AFTER_LOST_CONTACT(0, 500),
+        DECISION(0, 200),
         WITHDRAWAL(0, 30),
         // In histories with hosts, the restarts that take guests down.
         HOST_UPDATE(0, 3),

@@ -96,21 +96,23 @@ final class CumulativeChoices {
                     world.log("choose", update, "for", names);
                     steer(rollout, steering -> steering.choose(names, null));
                     world.rollouts().forEach(world::noteApart);
-                    Choice choice = new Choice(update, world.now, names);
-                    for (Machine machine : world.machines) {
-                        if (names.contains(machine.name)) {
-                            Violation.check(
-                                    needs(machine, update) || world.backups.isStale(machine),
-                                    "the cumulative update is offered only where no hotpatch protects",
-                                    machine);
-                            chosen.merge(
-                                    machine,
-                                    choice,
-                                    (earlier, now) -> earlier.update().equals(update) ? earlier : now);
-                            machine.irregular.begin();
-                        }
-                    }
+                    chosen(update, names);
                 });
+    }
+
+    /// Notes that the engine has accepted the choice for these machines.
+    void chosen(Update update, List<String> names) {
+        Choice choice = new Choice(update, world.now, names);
+        for (Machine machine : world.machines) {
+            if (names.contains(machine.name)) {
+                Violation.check(
+                        needs(machine, update) || world.backups.isStale(machine),
+                        "the cumulative update is offered only where no hotpatch protects",
+                        machine);
+                chosen.merge(machine, choice, (earlier, now) -> earlier.update().equals(update) ? earlier : now);
+                machine.irregular.begin();
+            }
+        }
     }
 
     boolean awaits(Machine machine, long appears) {

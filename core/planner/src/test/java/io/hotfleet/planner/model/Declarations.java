@@ -9,7 +9,9 @@ import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.track.Standing;
+import io.hotfleet.planner.registry.EditChoices;
 import io.hotfleet.planner.registry.FleetDeclaration;
+import io.hotfleet.planner.registry.ValueKey;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.MachineSpec;
 import io.hotfleet.planner.topology.StatedCluster;
@@ -25,6 +27,9 @@ import java.util.stream.Stream;
 /// An operator applies files. The [World] changes only in what they state, so the [Oracle] notices any protection that
 /// the fleet loses besides.
 record Declarations(Simulation simulation, Dice dice) {
+
+    /// The files of a history are made from its world, so they already have every edit that is to stay.
+    private static final EditChoices FILES_WIN = new EditChoices(Set.of(), Set.of(ValueKey.ALL), Map.of());
     /// The whole fleet, with some edits.
     void applyFleetFile() {
         World world = simulation.world;
@@ -95,21 +100,13 @@ record Declarations(Simulation simulation, Dice dice) {
                 false,
                 prune,
                 true,
+                FILES_WIN,
+                null,
                 Set.of());
         List<Change> changes = apply(table, added).changes();
-        List<String> moved = changes.stream()
-                .filter(change -> "ring".equals(change.field()))
-                .flatMap(change -> change.names().stream())
-                .toList();
         for (Change change : changes) {
-            boolean takesRingWindow = "window".equals(change.field())
-                    && moved.containsAll(change.names())
-                    && world.machines.stream()
-                            .noneMatch(
-                                    one -> one.window != null && change.names().contains(one.name));
             Violation.check(
-                    change.subject() != Change.Subject.GROUP
-                            && (change.field() == null || change.field().equals("ring") || takesRingWindow),
+                    change.subject() != Change.Subject.GROUP && change.field() == null,
                     "a table changes only what it states",
                     change);
         }
@@ -200,6 +197,8 @@ record Declarations(Simulation simulation, Dice dice) {
                 false,
                 prune,
                 false,
+                FILES_WIN,
+                null,
                 Set.of());
     }
 

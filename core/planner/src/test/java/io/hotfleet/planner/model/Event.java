@@ -247,8 +247,13 @@ record Event(Kind kind, long seed) {
             case BLOCK -> operator.block(update(world, dice));
             case UNBLOCK ->
                 dice.find(world.vendor.updates, world.blocked::contains).ifPresent(operator::unblock);
-            case PAUSE, RESUME, ABORT, UNDO ->
-                operator.steer(update(world, dice).rollout, Action.valueOf(kind.name()), List.of());
+            case PAUSE, RESUME, ABORT, UNDO -> {
+                String rollout = update(world, dice).rollout;
+                boolean hasDecided = dice.oneIn(2) && new MonthChoices(world, operator).decide(dice);
+                if (!hasDecided) {
+                    operator.steer(rollout, Action.valueOf(kind.name()), List.of());
+                }
+            }
             case ACCEPT, SKIP, OFFER -> {
                 Machine one = machine.apply(any -> any.off || !any.evidence.isEmpty() || !any.skipped.isEmpty())
                         .orElseGet(() -> dice.pick(world.machines));

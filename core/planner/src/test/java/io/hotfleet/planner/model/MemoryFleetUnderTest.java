@@ -18,9 +18,10 @@ import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.model.FleetUnderTest.StepVerdict;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.registry.AppliedValues;
 import io.hotfleet.planner.registry.FleetDeclaration;
-import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.registry.Reconciliation;
 import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.ActionRefused;
@@ -43,6 +44,7 @@ import java.util.function.Function;
 /// Drives an [InMemoryLiveFleet].
 public final class MemoryFleetUnderTest implements FleetUnderTest {
     private final InMemoryLiveFleet fleet;
+    private AppliedValues applied = AppliedValues.NONE;
     private int roundsMax = 1;
     private final List<Release> releases;
     private Instant now;
@@ -237,9 +239,9 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
 
     @Override
     public Optional<DeclarationResult> apply(FleetDeclaration declaration) {
-        FleetDifference difference;
+        Reconciliation difference;
         try {
-            difference = FleetDifference.of(fleet, declaration, String::valueOf);
+            difference = Reconciliation.of(fleet, declaration, applied);
         } catch (ActionRefused e) {
             if (e.why() != ActionRefused.Why.MACHINE_BUSY) {
                 throw e;
@@ -250,6 +252,7 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
         List<Unit> previewed =
                 difference.afterwards().model().topology().units().toList();
         difference.apply(fleet);
+        applied = difference.written();
         difference.prune(batch -> batch.apply(fleet));
         Violation.check(
                 previewed.stream()

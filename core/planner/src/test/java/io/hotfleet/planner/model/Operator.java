@@ -216,9 +216,17 @@ record Operator(World world) {
         boolean done = world.fleet.steer(
                 rollout, action, machines.stream().map(machine -> machine.name).toList());
         world.log(action, rollout, machines, done ? "" : "is refused");
-        if (!done) {
-            return;
+        if (done) {
+            steered(rollout, action, machines, isMissingPilot);
         }
+    }
+
+    /// Tells the oracles of an action that concerns a whole rollout.
+    void steered(String rollout, Action action) {
+        steered(rollout, action, List.of(), machine -> false);
+    }
+
+    private void steered(String rollout, Action action, List<Machine> machines, Predicate<Machine> isMissingPilot) {
         Predicate<Update> ofRollout = update -> update.rollout.equals(rollout);
         switch (action) {
             case PAUSE -> world.halted.add(rollout);

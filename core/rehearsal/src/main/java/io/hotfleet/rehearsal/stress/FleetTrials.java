@@ -17,10 +17,10 @@ import java.util.stream.IntStream;
 /// Runs the trials of all subjects, once for each shape.
 ///
 /// 1. Each subject is tried as it is.
-/// 2. Those that fail choose their moves one after the other, the most endangered first.
+/// 2. Those that fail get the [ProposedMoves] of their participants.
 /// 3. Each searches for its remedy among those moves.
 /// 4. The [MoveList] makes all moves of the remedies at once. If a service is then worse off than its own remedy
-///    promised, the guests that caused it are pinned, and the search returns to step 2. Each round pins a further
+///    promised, the moves that caused it are dropped, and the search returns to step 2. Each round pins a further
 ///    guest, so there are at most as many as the fleet has guests.
 final class FleetTrials {
     private static final int PERCENT_AFTER_GRIDS = 30;
@@ -65,9 +65,10 @@ final class FleetTrials {
                 .sorted(Comparator.comparing(GradedBed::grid, WORST_FIRST))
                 .toList();
 
+        ProposedMoves proposed = workers.run(() -> new ProposedMoves(beds));
         Set<String> pinned = new HashSet<>();
         while (true) {
-            List<Trial> trials = trials(workers.run(() -> withMoves(graded, pinned)));
+            List<Trial> trials = trials(workers.run(() -> withMoves(graded, proposed, pinned)));
             MoveList moves = MoveList.tested(trials, beds, workers, moved -> grids(moved, PERCENT_AFTER_REMEDIES));
             if (!pinned.addAll(moves.harmfulGuests())) {
                 return new Result(trials, moves);
@@ -75,16 +76,15 @@ final class FleetTrials {
         }
     }
 
-    private List<StressSubject> withMoves(List<GradedBed> graded, Set<String> pinned) {
-        PlannedMoves planned = new PlannedMoves(pinned);
+    private List<StressSubject> withMoves(List<GradedBed> graded, ProposedMoves proposed, Set<String> pinned) {
         List<StressSubject> subjects = new ArrayList<>();
         for (GradedBed one : graded) {
             StressWorkers.checkCancelled();
-            List<GuestMove> moves =
-                    one.grid().grade() == Grade.SURVIVES ? List.of() : GuestMoves.of(beds, one.bed(), planned);
-            if (!beds.isAuxiliary(one.bed())) {
-                planned.addAll(moves);
-            }
+            List<GuestMove> moves = one.grid().grade() == Grade.SURVIVES
+                    ? List.of()
+                    : proposed.of(one.bed()).stream()
+                            .filter(move -> !pinned.contains(move.guest()))
+                            .toList();
             subjects.add(new StressSubject(beds, one.bed(), moves));
         }
         return subjects;

@@ -112,16 +112,6 @@ final class TestBeds {
                 .toList();
     }
 
-    /// The machines from which other services keep one of the subject's participants apart.
-    Set<String> otherPartnersOf(String machine, TestBed bed) {
-        Set<String> partners = partnersOf(machine);
-        bed.participants().forEach(partners::remove);
-        groupsOf.getOrDefault(machine, List.of()).stream()
-                .filter(group -> !group.machines().containsAll(bed.members()))
-                .forEach(group -> partners.addAll(group.machines()));
-        return partners;
-    }
-
     /// The machines that share any service with this one.
     private Set<String> partnersOf(String machine) {
         Set<String> partners = new HashSet<>();

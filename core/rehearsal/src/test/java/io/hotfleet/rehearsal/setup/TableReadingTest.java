@@ -329,7 +329,7 @@ class TableReadingTest {
     }
 
     @Test
-    void newGroupOfALaterTableIsADoubt() {
+    void newGroupOfALaterTableIsNoDoubtBecauseItGetsARing() {
         SetupProposal proposal = SURVEY.propose(
                 List.of(
                         Setups.source(
@@ -337,7 +337,8 @@ class TableReadingTest {
                                 "Asset,OS,Patch group\nc1,Windows Server 2025 Standard,Wave 9\nt2,Windows Server 2025 Standard,Test\n")),
                 Setups.context(Optional.of(live())));
 
-        assertThat(proposal.doubts()).extracting(Omission::choice).containsExactly("group=Wave 9");
+        assertThat(proposal.doubts()).isEmpty();
+        assertThat(proposal.machines()).isEqualTo(2);
     }
 
     @Test

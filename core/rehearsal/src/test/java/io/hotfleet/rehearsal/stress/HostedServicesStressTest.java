@@ -97,7 +97,7 @@ class HostedServicesStressTest {
     }
 
     @Test
-    void aGuestLeavesAClusterWithoutASpareNodeIfAnotherHostExists() {
+    void noMoveIsProposedForAServiceThatNoSingleHostStops() {
         Subject web = subject(run("""
                 clusters: [{name: hv, nodes: 3, witness: cloud}]
                 servers: [{name: a, runsOn: hv-1}, {name: b, runsOn: hv-2}, {name: c, runsOn: hv-3}, {name: solo, roles: [hyper-v]}]
@@ -105,8 +105,9 @@ class HostedServicesStressTest {
                 order: [{first: [a], then: [b]}]
                 """), "web");
 
-        assertThat(web.freeRemedy().text()).isEqualTo("move c to solo");
-        assertThat(web.freeRemedy().survives()).isTrue();
+        assertThat(web.failsWithoutPatching()).isFalse();
+        assertThat(web.freeRemedy()).isNull();
+        assertThat(web.remedy()).contains("add");
     }
 
     @Test

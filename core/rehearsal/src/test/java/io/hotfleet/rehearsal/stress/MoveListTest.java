@@ -6,8 +6,11 @@ import static io.hotfleet.rehearsal.stress.StressRuns.subject;
 import static io.hotfleet.rehearsal.stress.StressRuns.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.planner.registry.ServiceRemedies;
+import io.hotfleet.planner.registry.ServiceRisks;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressReport.Assumption;
 import io.hotfleet.report.stress.StressReport.Move;
@@ -38,6 +41,32 @@ class MoveListTest {
                 .containsExactly("move a-2 to vh-2", "move b-2 to vh-3", "move c-2 to vh-4");
         assertThat(report.endangeredAfterMoves()).isEmpty();
         assertThat(text(report)).contains("move b-2 to vh-3, for b", "tested together", "rule for a, b");
+    }
+
+    @Test
+    void theMovesAreThoseThatThePageServicesShows() {
+        String file = """
+                servers:
+                  - {name: [dc-1, dc-2], runsOn: esx02, roles: [domain-controller]}
+                  - {name: share, runsOn: esx02}
+                  - {name: [web-1, web-2], runsOn: esx03}
+                  - {name: "x-[1-3]", runsOn: esx04}
+                  - {name: y, runsOn: esx05}
+                clusters:
+                  - {name: sql, witness: cloud, nodes: [{name: [sql-1, sql-2], runsOn: esx01}]}
+                  - name: fs
+                    witness: file-share
+                    witnessHost: share
+                    nodes: [{name: fs-1, runsOn: esx02}, {name: fs-2, runsOn: esx03}]
+                neverTogether: [{name: web, machines: [web-1, web-2]}]
+                """;
+        Fleet fleet = FleetReader.read(List.of(Sources.text("fleet.yaml", DEFAULTS + file)));
+        ServiceRisks risks = ServiceRisks.of(StressedFleet.of(fleet).topology(), fleet.policy());
+
+        assertThat(run(file).moves())
+                .map(move -> new ServiceRemedies.Move(move.guest(), move.from(), move.to()))
+                .hasSizeGreaterThanOrEqualTo(3)
+                .isSubsetOf(ServiceRemedies.of(risks).moves());
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class ServiceClient {
     private static final Set<Integer> AWAY = Set.of(502, BUSY, 504);
 
     private static final long RETRY_AFTER_SECONDS_MAX = 30;
-    private static final Set<Integer> INPUT_IS_WRONG = Set.of(400, 404, 409, 413, 415, 422);
+    private static final Set<Integer> INPUT_IS_WRONG = Set.of(400, 404, 409, 413, 415, 422, 428);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final String name;

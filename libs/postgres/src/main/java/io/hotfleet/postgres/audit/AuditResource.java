@@ -34,7 +34,8 @@ class AuditResource {
             description = "In `event`, `request` is the ID that the two entries of a request share. `caller` is the"
                     + " token's name, `ISSUER#SUBJECT`, a service account, `onboarding-token:ID`, `azure-refresh`"
                     + " or `online-import`. `changes` has the state of each object just before and after the"
-                    + " request, so it can include concurrent changes. Headers, queries and bodies are not stored."
+                    + " request, so it can include concurrent changes. If the request changed a fleet's policy or"
+                    + " members, `difference` lists what its preview lists as `changes`, with all names. Headers, queries and bodies are not stored."
                     + " `hash` is the hexadecimal SHA-256 of the previous entry's hash followed by `event` without"
                     + " white space. A page ends early when it reaches 1 MiB.")
     public Uni<Page<AuditEntry>> entries(

@@ -1,5 +1,6 @@
 package io.hotfleet.postgres.audit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.domain.audit.AuditHead;
@@ -21,6 +22,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -146,7 +148,13 @@ public class AuditTrail {
         ///
         /// @param failure null where there was none
         Uni<Boolean> end(Snapshot before, Throwable failure) {
+            return end(before, failure, Optional.empty());
+        }
+
+        /// @param difference see [DifferenceSource]
+        Uni<Boolean> end(Snapshot before, Throwable failure, Optional<JsonNode> difference) {
             ObjectNode event = event(failure == null ? Stage.DONE : Stage.FAILED);
+            difference.ifPresent(changes -> event.set("difference", changes));
             if (failure instanceof ProblemException refused) {
                 event.put("status", refused.type().status());
             }

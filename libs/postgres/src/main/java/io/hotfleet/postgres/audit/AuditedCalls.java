@@ -1,5 +1,6 @@
 package io.hotfleet.postgres.audit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.postgres.EntityTransaction;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.postgres.audit.AuditTrail.Recording;
@@ -7,9 +8,12 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.unchecked.Unchecked;
 import io.vertx.core.Future;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.Instance;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Records what [Audited] endpoints do, on event loops and on threads that may wait.
 @Audited("")
@@ -19,8 +23,10 @@ class AuditedCalls {
     static final int AFTER_VALIDATION = Interceptor.Priority.PLATFORM_AFTER + 900;
 
     private final AuditTrail trail;
+    private final Instance<DifferenceSource> differences;
 
-    AuditedCalls(AuditTrail trail) {
+    AuditedCalls(AuditTrail trail, Instance<DifferenceSource> differences) {
+        this.differences = differences;
         this.trail = trail;
     }
 
@@ -33,6 +39,8 @@ class AuditedCalls {
             return EntityTransaction.detached(recording.begin().flatMap(before -> later(endpoint, recording, before)));
         }
         Snapshot before = await(recording.begin());
+        Supplier<Optional<JsonNode>> difference =
+                differences.isResolvable() ? differences.get().observe() : Optional::empty;
         Exception failure = null;
         try {
             return endpoint.proceed();
@@ -40,7 +48,7 @@ class AuditedCalls {
             failure = e;
             throw e;
         } finally {
-            await(recording.end(before, failure));
+            await(recording.end(before, failure, difference.get()));
         }
     }
 

@@ -121,7 +121,7 @@ public record GroupBody(
     /// @param stored by name, ignoring case
     /// @throws ProblemException if a minimum that the request omits is too high for the members that it lists
     public MachineGroup replacing(Map<String, MachineGroup> stored) {
-        MachineGroup merged = spec().replacing(stored.get(group), false);
+        MachineGroup merged = spec().replacing(stored.get(group));
         merged.limits().fault(merged.kind(), machines.size()).ifPresent(fault -> {
             throw ProblemException.invalid(
                     "", "the stored %s of the group %s %s".formatted(fault.field(), group, fault.reason()));

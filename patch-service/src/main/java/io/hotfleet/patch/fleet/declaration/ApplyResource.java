@@ -110,6 +110,9 @@ class ApplyResource {
     @APIResponse(
             responseCode = "409",
             description = "A fixed setting differs, a pruned machine is being updated, or another apply is running")
+    @APIResponse(
+            responseCode = "428",
+            description = "A machine, a protection or an edit would be lost, and that is not confirmed")
     @APIResponse(responseCode = "422", description = "A machine has no maintenance window, or cannot be registered")
     public Response apply(@BeanParam FilesForm form, @Context HttpHeaders headers, @Context Request http) {
         ApplyRequest request = ApplyRequest.of(form, FleetFiles.sources(form.files, form.columns), null, null);

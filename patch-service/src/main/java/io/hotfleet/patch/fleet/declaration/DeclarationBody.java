@@ -23,8 +23,9 @@ import io.hotfleet.patch.fleet.body.WindowBody;
 import io.hotfleet.patch.fleet.registry.GroupService;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.Strategy;
-import io.hotfleet.planner.registry.AppliedValues;
+import io.hotfleet.planner.registry.EditChoices;
 import io.hotfleet.planner.registry.FleetDeclaration;
+import io.hotfleet.planner.registry.ValueKey;
 import io.hotfleet.planner.topology.StatedCluster;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
@@ -42,6 +43,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -60,16 +62,19 @@ record DeclarationBody(
         @Nullable Simulation simulation,
         @NotNull Members members,
 
-        @Schema(
-                description =
-                        "Whether omitted settings, facts and groups keep their live values, as they do when only tables and exports are applied.")
         boolean partial,
-
-        @Nullable List<String> keepEdits)
+        @Nullable List<String> keepEdits,
+        @Nullable List<String> overwriteEdits,
+        @Nullable List<String> renamed,
+        @Nullable Map<String, List<String>> lines,
+        boolean yes,
+        @Nullable String fingerprint)
         implements BodyRules {
 
     static final int MACHINES_MAX = 100_000;
     private static final int SIMULATED_HEARTBEAT_SECONDS = 60;
+    private static final String CONFLICTS_ACCEPTED =
+            "must list conflicts as a dry run names them, such as ring:APP01, or all";
 
     DeclarationBody {
         boolean isScenario = simulation != null && simulation.until() != null;
@@ -170,8 +175,13 @@ record DeclarationBody(
         if (policy != null) {
             FleetBody.check(faults, policy.ofNewFleet(), "/policy");
         }
-        if (!kept().stream().allMatch(id -> id != null && id.matches(AppliedValues.ID_SYNTAX))) {
-            faults.add("/keepEdits", "must list the ids of conflicts, such as ring:APP01");
+        checkAll(faults, "/keepEdits", keepEdits, ValueKey.ID_SYNTAX, CONFLICTS_ACCEPTED);
+        checkAll(faults, "/overwriteEdits", overwriteEdits, ValueKey.ID_SYNTAX, CONFLICTS_ACCEPTED);
+        checkAll(faults, "/renamed", renamed, "[^=]+=[^=]+", "must list machines as OLD=NEW");
+        if (lines != null
+                && lines.values().stream()
+                        .anyMatch(owners -> owners == null || owners.stream().anyMatch(Objects::isNull))) {
+            faults.add("/lines", "must have a list of names for each field");
         }
         if (assumptions != null) {
             FleetBody.check(faults, assumptions);
@@ -191,6 +201,23 @@ record DeclarationBody(
         }
     }
 
+    private static void checkAll(
+            Faults faults, String pointer, @Nullable List<String> texts, String syntax, String accepted) {
+        if (!orNone(texts).stream().allMatch(text -> text != null && text.matches(syntax))) {
+            faults.add(pointer, accepted);
+        }
+    }
+
+    private static List<String> orNone(@Nullable List<String> texts) {
+        return Objects.requireNonNullElse(texts, List.of());
+    }
+
+    List<String> machineNames() {
+        return members.machines().stream()
+                .flatMap(group -> group.names().stream())
+                .toList();
+    }
+
     boolean hasFacts() {
         return members.machines().stream().anyMatch(group -> group != null && group.facts() != null);
     }
@@ -199,25 +226,16 @@ record DeclarationBody(
         List<DeclaredGroup> machines = members.machines().stream()
                 .flatMap(group -> group.inDomains(domains).stream())
                 .toList();
-        return new DeclarationBody(
-                seed,
-                policy,
-                assumptions,
-                simulation,
-                new Members(members.clusters(), machines, members.groups(), statuses),
-                partial,
-                keepEdits);
+        return with(new Members(members.clusters(), machines, members.groups(), statuses));
     }
 
     /// Without the machines that are to stay retired, which neither service may register again.
-    DeclarationBody withoutRetired() {
-        Set<String> kept = kept();
-        if (kept.isEmpty()) {
+    DeclarationBody without(Set<String> retired) {
+        if (retired.isEmpty()) {
             return this;
         }
-        UnaryOperator<List<String>> staying = names -> names.stream()
-                .filter(name -> !kept.contains(AppliedValues.id(AppliedValues.PRESENCE, name)))
-                .toList();
+        UnaryOperator<List<String>> staying =
+                names -> names.stream().filter(name -> !retired.contains(name)).toList();
         List<DeclaredGroup> machines = members.machines().stream()
                 .map(one -> one.with(staying.apply(one.names()), one.facts()))
                 .filter(one -> !one.names().isEmpty())
@@ -235,18 +253,31 @@ record DeclarationBody(
                         one.dynamicQuorum()))
                 .filter(one -> !one.nodes().isEmpty())
                 .toList();
+        return with(new Members(clusters, machines, members.groups(), members.undeclared()));
+    }
+
+    private DeclarationBody with(Members others) {
         return new DeclarationBody(
                 seed,
                 policy,
                 assumptions,
                 simulation,
-                new Members(clusters, machines, members.groups(), members.undeclared()),
+                others,
                 partial,
-                keepEdits);
+                keepEdits,
+                overwriteEdits,
+                renamed,
+                lines,
+                yes,
+                fingerprint);
     }
 
-    private Set<String> kept() {
-        return keepEdits == null ? Set.of() : new HashSet<>(keepEdits);
+    EditChoices choices() {
+        Map<String, String> successors = new LinkedHashMap<>();
+        orNone(renamed).stream()
+                .map(pair -> pair.split("=", 2))
+                .forEach(pair -> successors.put(pair[0].strip(), pair[1].strip()));
+        return new EditChoices(Set.copyOf(orNone(keepEdits)), Set.copyOf(orNone(overwriteEdits)), successors);
     }
 
     FleetDefinition ofNewFleet() {
@@ -291,7 +322,8 @@ record DeclarationBody(
         return names;
     }
 
-    FleetDeclaration declaration(boolean prune) {
+    /// @param retired those that [#without] has taken out
+    FleetDeclaration declaration(boolean prune, Set<String> retired) {
         Policy stated = policy.ofNewFleet();
         Map<StatedCluster, String> clusters = new LinkedHashMap<>();
         Map<String, String> clusterOf = new HashMap<>();
@@ -316,7 +348,25 @@ record DeclarationBody(
         List<MachineGroup> groups =
                 members.groupsOrNone().stream().map(GroupBody::spec).toList();
         return new FleetDeclaration(
-                policy, assumptions, clusters, machines, groups, statuses, simulation != null, prune, partial, kept());
+                policy,
+                assumptions,
+                clusters,
+                machines,
+                groups,
+                statuses,
+                simulation != null,
+                prune,
+                partial,
+                choices(),
+                linesAsSets(),
+                retired);
+    }
+
+    private @Nullable Map<String, Set<String>> linesAsSets() {
+        return lines == null
+                ? null
+                : lines.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, field -> Set.copyOf(field.getValue())));
     }
 
     private Set<String> checkMachines(Faults faults) {

@@ -42,4 +42,7 @@ public interface DeclarationPlanner {
 
     /// Stores nothing, and takes no lock. The preview has only the risks if the plans exceed a limit or fail.
     ChangePreview preview(FleetId fleet, FleetChange change, BooleanSupplier abandoned);
+
+    /// The difference and the risks alone.
+    ChangePreview unplanned(FleetId fleet, FleetChange change);
 }

@@ -15,6 +15,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -42,9 +43,10 @@ class DeclarationResource {
     @Audited("declaration")
     @Operation(
             summary = "Make a live fleet match a declaration",
-            description = "Most callers should use `POST /api/v1/apply`, which calls this. A new"
-                    + " fleet is created paused. Machines that are not declared are removed only with `prune`."
-                    + " If the machines have `facts`, licensing-service is updated too.")
+            description =
+                    "Most callers should use `POST /api/v1/apply`, which calls this. A new"
+                            + " fleet is created paused. Machines that are not declared are removed only with `prune`."
+                            + " If the machines have `facts`, licensing-service is updated too. A loss needs `yes` or `fingerprint`.")
     public DeclarationResult put(
             @PathParam("fleet") FleetId fleet,
             @RestQuery("prune") boolean prune,
@@ -52,13 +54,7 @@ class DeclarationResource {
             @NotNull DeclarationBody body,
             @Context HttpHeaders headers) {
         fleets.requireWindows(fleet, body, anyTime);
-        return service.apply(new JointDeclaration.Call(
-                fleet,
-                body,
-                prune,
-                caller.get().subject(),
-                headers.getHeaderString(HttpHeaders.AUTHORIZATION),
-                caller.hasLeft()));
+        return service.apply(call(fleet, body, prune, headers));
     }
 
     @POST
@@ -69,12 +65,17 @@ class DeclarationResource {
             @RestQuery("prune") boolean prune,
             @NotNull DeclarationBody body,
             @Context HttpHeaders headers) {
-        return service.preview(new JointDeclaration.Call(
+        return service.preview(call(fleet, body, prune, headers));
+    }
+
+    private DeclarationCall call(FleetId fleet, DeclarationBody body, boolean prune, HttpHeaders headers) {
+        return new DeclarationCall(
                 fleet,
                 body,
                 prune,
+                Set.of(),
                 caller.get().subject(),
                 headers.getHeaderString(HttpHeaders.AUTHORIZATION),
-                caller.hasLeft()));
+                caller.hasLeft());
     }
 }

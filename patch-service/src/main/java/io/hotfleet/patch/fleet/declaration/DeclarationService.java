@@ -1,12 +1,7 @@
 package io.hotfleet.patch.fleet.declaration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.apply.Registry;
-import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.apply.ChangePreview;
-import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.apply.NextUpdate;
@@ -26,7 +21,6 @@ import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.Refusals;
 import io.hotfleet.patch.fleet.StepTables;
-import io.hotfleet.patch.fleet.body.FleetBody;
 import io.hotfleet.patch.fleet.registry.FleetService;
 import io.hotfleet.patch.fleet.registry.FleetTables;
 import io.hotfleet.patch.fleet.registry.NewMachineWindows;
@@ -41,9 +35,9 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.FleetPlan;
-import io.hotfleet.planner.registry.DeclarationReview;
+import io.hotfleet.planner.registry.AppliedValues;
 import io.hotfleet.planner.registry.FleetDeclaration;
-import io.hotfleet.planner.registry.FleetDifference;
+import io.hotfleet.planner.registry.Reconciliation;
 import io.hotfleet.planner.registry.ResultingFleet;
 import io.hotfleet.planner.ring.LostReleases;
 import io.hotfleet.planner.state.LiveContext;
@@ -51,17 +45,14 @@ import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.postgres.Transaction;
-import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -69,37 +60,35 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Gives a [FleetDifference] its transactions, and creates the fleet if necessary. The transaction that creates a fleet
+/// Gives a [Reconciliation] its transactions, and creates the fleet if necessary. The transaction that creates a fleet
 /// also pauses it, so the leader never sees it running. Only a scenario starts at once.
 @NullMarked
 @ApplicationScoped
-class DeclarationService implements FleetDifference.Spelling {
+class DeclarationService {
     /// No fleet has this number, so only the blocks for all fleets apply to it.
     private static final int NO_FLEET = 0;
 
     private final LiveFleets live;
     private final Fleets fleets;
     private final FleetService membership;
-    private final ObjectMapper json;
+
     private final DeclarationPlanner plans;
 
-    DeclarationService(LiveFleets live, FleetService membership, ObjectMapper json, DeclarationPlanner plans) {
+    DeclarationService(LiveFleets live, FleetService membership, DeclarationPlanner plans) {
         this.live = live;
         this.fleets = live.fleets();
         this.membership = membership;
-        this.json = json;
+
         this.plans = plans;
     }
 
-    private record Comparison(FleetDifference difference, DeclarationReview review, DeclarationResult result) {
-        Comparison {
-            result = result.with(review.review());
-        }
-    }
+    private record Comparison(Reconciliation difference, AppliedValues applied, DeclarationResult result) {}
 
     /// @param copy null if the fleet is not planned
     private record Unplanned(
-            DeclarationResult result, @Nullable InMemoryLiveFleet copy) {}
+            Comparison comparison,
+            DeclarationResult result,
+            @Nullable InMemoryLiveFleet copy) {}
 
     Optional<Registry.Registered> find(FleetId id) {
         return live.database().snapshotByKeys(transaction -> {
@@ -140,43 +129,57 @@ class DeclarationService implements FleetDifference.Spelling {
         }
     }
 
+    DeclarationCall withoutRetired(DeclarationCall call) {
+        DeclarationBody body = call.body();
+        try {
+            return call.without(live.read(call.fleet(), in -> new AppliedValuesTable(in)
+                    .read()
+                    .retired(body.machineNames(), in.model().topology(), body.choices())));
+        } catch (FleetNotFound absent) {
+            return call;
+        }
+    }
+
     /// Only a preview has the next updates, because planning must not hold the fleet's lock.
     /// Without a plan it has the earliest possible times, so that no plan can keep a change from being applied.
-    DeclarationResult preview(
-            FleetId id, DeclarationBody body, boolean prune, String caller, BooleanSupplier abandoned) {
-        Function<Boolean, Unplanned> read =
-                withPlan -> Refusals.translating(() -> read(id, body, prune, caller, withPlan));
-        DeclarationResult result = plans.ifFree(id, () -> withNext(read.apply(true), abandoned))
+    DeclarationResult preview(DeclarationCall call) {
+        Function<Boolean, Unplanned> read = withPlan -> Refusals.translating(() -> read(call, withPlan));
+        Unplanned previewed = plans.ifFree(call.fleet(), () -> withNext(read.apply(true), call.abandoned()))
                 .flatMap(Function.identity())
-                .orElseGet(() -> read.apply(false).result());
-        if (result.created() || !result.changed()) {
+                .orElseGet(() -> read.apply(false));
+        DeclarationResult result = previewed.result();
+        if (result.created() || !previewed.comparison().difference().changesFleet()) {
             return result;
         }
         boolean plannable =
                 result.ringWarnings().stream().map(Diagnostic::code).noneMatch(DiagnosticCode.PLAN_UNAVAILABLE::equals);
-        Optional<ChangePreview> effect = plannable
-                ? plans.planned(id, new FleetChange.Edit(copy -> applyTo(copy, body.declaration(prune))), abandoned)
-                : Optional.empty();
-        return result.with(result.review()
-                .with(effect.orElseGet(
-                        () -> ChangePreview.unplanned(result.review().risks()))));
+        FleetChange change = new FleetChange.Edit(
+                copy -> applyTo(copy, call.declaration(), previewed.comparison().applied()));
+        ChangePreview effect = (plannable
+                        ? plans.planned(call.fleet(), change, call.abandoned())
+                        : Optional.<ChangePreview>empty())
+                .orElseGet(() -> ChangePreview.unplanned(
+                        result.review().risks(),
+                        previewed.comparison().difference().ringMoves()));
+        // The result has the difference and its fingerprint itself.
+        return result.with(result.review().with(effect.of(List.of(), null)));
     }
 
     /// A preview without any next updates.
-    DeclarationResult compare(FleetId id, DeclarationBody body, boolean prune, String caller) {
+    DeclarationResult compare(DeclarationCall call) {
         return Refusals.translating(() -> {
             try {
-                return live.read(id, in -> compare(in, body, prune)).result();
+                return live.read(call.fleet(), in -> compare(in, call)).result();
             } catch (FleetNotFound absent) {
-                return ofAbsentFleet(id, body, caller).result();
+                return ofAbsentFleet(call).result();
             }
         });
     }
 
     /// A machine gets the entitlement that its declared facts will earn it, unless it still waits for one.
-    private void applyTo(InMemoryLiveFleet copy, FleetDeclaration declaration) {
+    private void applyTo(InMemoryLiveFleet copy, FleetDeclaration declaration, AppliedValues applied) {
         int lastMachine = copy.members().extent().machines();
-        FleetDifference difference = FleetDifference.of(copy, declaration, this);
+        Reconciliation difference = Reconciliation.of(copy, declaration, applied);
         difference.apply(copy);
         difference.prune(batch -> batch.apply(copy));
         FleetModel declared = difference.afterwards().model();
@@ -196,7 +199,9 @@ class DeclarationService implements FleetDifference.Spelling {
         }
     }
 
-    DeclarationResult apply(FleetId id, DeclarationBody body, boolean prune, String caller) {
+    DeclarationResult apply(DeclarationCall call) {
+        FleetId id = call.fleet();
+        DeclarationBody body = call.body();
         Comparison done = live.fleets().inTurn(id, () -> live.database().byKeys(transaction -> {
             boolean created = create(transaction, id, body);
             return live.in(transaction, id, in -> {
@@ -205,11 +210,14 @@ class DeclarationService implements FleetDifference.Spelling {
                                 transaction,
                                 id,
                                 body,
-                                body.stepsUntil() == null ? new Holds(in).pause(caller, FleetPause.NEW_FLEET) : null,
+                                body.stepsUntil() == null
+                                        ? new Holds(in).pause(call.caller(), FleetPause.NEW_FLEET)
+                                        : null,
                                 in.row().clock())
-                        : compare(in, body, prune);
+                        : compare(in, call);
+                call.requireConsent(comparison.result());
                 comparison.difference().apply(in);
-                new AppliedValuesTable(in).write(comparison.review().written());
+                new AppliedValuesTable(in).write(comparison.difference().written());
                 return comparison;
             });
         }));
@@ -218,44 +226,46 @@ class DeclarationService implements FleetDifference.Spelling {
     }
 
     /// Empty if the plan has ended early, because the machines that it has not reached would seem to get no update.
-    private Optional<DeclarationResult> withNext(Unplanned read, BooleanSupplier abandoned) {
+    private Optional<Unplanned> withNext(Unplanned read, BooleanSupplier abandoned) {
         if (read.copy() == null) {
-            return Optional.of(read.result());
+            return Optional.of(read);
         }
         UpdatePlan plan = plans.run(read.copy(), new PlanScope.Next(false), abandoned);
         if (plan.endedEarly()) {
             return Optional.empty();
         }
         // `apply` has its own warnings for these.
-        return Optional.of(read.result()
+        DeclarationResult planned = read.result()
                 .planned(
                         NextUpdate.of(plan),
                         plan.diagnostics().stream()
                                 .filter(warning -> warning.code() != DiagnosticCode.PLAN_ONE_RING
                                         && warning.code() != DiagnosticCode.LATEST_UPDATE_NOT_IMPORTED
                                         && warning.code() != DiagnosticCode.PLAN_EXTERNAL_INSTALLER)
-                                .toList()));
+                                .toList());
+        return Optional.of(new Unplanned(read.comparison(), planned, null));
     }
 
-    private Unplanned read(FleetId id, DeclarationBody body, boolean prune, String caller, boolean withPlan) {
+    private Unplanned read(DeclarationCall call, boolean withPlan) {
+        FleetId id = call.fleet();
         try {
             return live.read(
                     id,
                     in -> copied(
                             id,
                             withPlan,
-                            compare(in, body, prune),
+                            compare(in, call),
                             plans.context(in.sql(), in.row(), in.live(), in.known(), in.real())));
         } catch (FleetNotFound absent) {
-            return copied(id, withPlan, ofAbsentFleet(id, body, caller), null);
+            return copied(id, withPlan, ofAbsentFleet(call), null);
         }
     }
 
-    private Comparison ofAbsentFleet(FleetId id, DeclarationBody body, String caller) {
+    private Comparison ofAbsentFleet(DeclarationCall call) {
         Instant now = live.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-        FleetPause pause = new FleetPause(caller, FleetPause.NEW_FLEET, now);
-        long minute = clock(body, now).minute(now);
-        return live.database().snapshotByKeys(sql -> ofNewFleet(sql, id, body, pause, minute));
+        FleetPause pause = new FleetPause(call.caller(), FleetPause.NEW_FLEET, now);
+        long minute = clock(call.body(), now).minute(now);
+        return live.database().snapshotByKeys(sql -> ofNewFleet(sql, call.fleet(), call.body(), pause, minute));
     }
 
     private Unplanned copied(FleetId id, boolean withPlan, Comparison comparison, @Nullable LiveContext original) {
@@ -263,14 +273,14 @@ class DeclarationService implements FleetDifference.Spelling {
         DeclarationResult result = comparison.result();
         long minute = Minutes.of(result.at());
         if (withPlan && fleet.roster().machines.size() <= plans.machinesMax()) {
-            return new Unplanned(result, InMemoryLiveFleet.of(id.value(), fleet, original, minute));
+            return new Unplanned(comparison, result, InMemoryLiveFleet.of(id.value(), fleet, original, minute));
         }
         Topology topology = fleet.model().topology();
         List<Diagnostic> warnings = new ArrayList<>();
         LostReleases.of(topology, fleet.plan().definition())
                 .ifPresent(lost -> warnings.add(lost.from(minute).diagnostic(topology)));
         warnings.add(Diagnostic.of(DiagnosticCode.PLAN_UNAVAILABLE, plans.machinesMax()));
-        return new Unplanned(result.planned(fleet.nextUpdates(minute), warnings), null);
+        return new Unplanned(comparison, result.planned(fleet.nextUpdates(minute), warnings), null);
     }
 
     /// Returns false if the fleet exists.
@@ -304,24 +314,17 @@ class DeclarationService implements FleetDifference.Spelling {
         Catalogue published = fleets.catalogue();
         FleetPlan plan = new FleetPlan(definition, published.overlaid(definition.releases()), published)
                 .with(new BlockTables(sql).inEffect(NO_FLEET).get());
-        FleetDifference difference =
-                FleetDifference.ofNewFleet(id.value(), plan, minute, body.declaration(false), this);
-        return new Comparison(
-                difference, DeclarationReview.ofNewFleet(difference.afterwards()), difference.result(true, pause));
+        Reconciliation difference =
+                Reconciliation.ofNewFleet(id.value(), plan, minute, body.declaration(false, Set.of()));
+        return new Comparison(difference, AppliedValues.NONE, difference.result(true, pause));
     }
 
-    private Comparison compare(LiveTransaction in, DeclarationBody body, boolean prune) {
-        requireSameKind(in, body);
-        FleetDeclaration declaration = body.declaration(prune);
-        Policy before = in.plan().definition().policy();
-        Faults faults = new Faults();
-        FleetBody.check(faults, declaration.appliedTo(before, in.members().declared()), "/policy");
-        faults.throwIfAny();
-        FleetDifference difference = FleetDifference.of(in, declaration, this);
+    private static Comparison compare(LiveTransaction in, DeclarationCall call) {
+        requireSameKind(in, call.body());
+        AppliedValues applied = new AppliedValuesTable(in).read();
+        Reconciliation difference = Reconciliation.of(in, call.declaration(), applied);
         return new Comparison(
-                difference,
-                DeclarationReview.of(in, difference.afterwards(), new AppliedValuesTable(in).read()),
-                difference.result(false, in.holds().pause().orElse(null)));
+                difference, applied, difference.result(false, in.holds().pause().orElse(null)));
     }
 
     private static void requireSameKind(LiveTransaction in, DeclarationBody body) {
@@ -336,21 +339,5 @@ class DeclarationService implements FleetDifference.Spelling {
                                             + " Give the simulation another name with --fleet.")
                                     .formatted(in.name()));
         }
-    }
-
-    @Override
-    public String shown(Object value) {
-        if (value instanceof Assumptions.Span) {
-            return ChangeWords.value(value).text(Locale.ENGLISH, ZoneOffset.UTC);
-        }
-        JsonNode tree = json.valueToTree(value);
-        // A table can assign thousands of machines. Those that move are listed as changes of their own.
-        for (JsonNode ring : tree.findParents("assigned")) {
-            JsonNode names = ring.get("assigned");
-            String summary =
-                    "%d (#%08x)".formatted(names.size(), names.toString().hashCode());
-            ((ObjectNode) ring).put("assigned", summary);
-        }
-        return tree.toString().replace("\"", "");
     }
 }

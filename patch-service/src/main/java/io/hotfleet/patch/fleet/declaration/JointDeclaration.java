@@ -5,13 +5,10 @@ import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.patch.fleet.declaration.LicensingDeclarations.DeclaredFacts;
 import io.hotfleet.postgres.ApplyLock;
-import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.CallRefused;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /// Makes both services match a declaration that has facts, under one lock, so that two requests cannot interleave.
 ///
@@ -33,46 +30,35 @@ class JointDeclaration {
         this.lock = lock;
     }
 
-    /// @param authorization the caller's header, which is passed on
-    /// @param abandoned ends the plans, but not the writes
-    record Call(
-            FleetId fleet,
-            DeclarationBody body,
-            boolean prune,
-            String caller,
-            @Nullable String authorization,
-            BooleanSupplier abandoned) {
-        Call {
-            body = body.withoutRetired();
-        }
-    }
-
-    DeclarationResult preview(Call call) {
+    DeclarationResult preview(DeclarationCall sent) {
+        DeclarationCall call = own.withoutRetired(sent);
         if (!call.body().hasFacts()) {
-            return own.preview(call.fleet(), call.body(), call.prune(), call.caller(), call.abandoned());
+            return own.preview(call);
         }
         LicensingDeclarations.Result facts = compareFacts(call);
-        return own.preview(call.fleet(), facts.corrected(call.body()), call.prune(), call.caller(), call.abandoned())
-                .and(facts.changed(), facts.changes());
+        return own.preview(call.with(facts.corrected(call.body()))).and(facts.changed(), facts.changes());
     }
 
-    DeclarationResult apply(Call call) {
-        DeclarationResult preview = preview(call);
-        DeclarationResult done =
-                lock.holding(call.fleet(), () -> call.body().hasFacts() ? applyToBoth(call) : write(call, call.body()));
+    DeclarationResult apply(DeclarationCall sent) {
+        DeclarationResult preview = preview(sent);
+        DeclarationResult done = lock.holding(sent.fleet(), () -> {
+            DeclarationCall call = own.withoutRetired(sent);
+            return call.body().hasFacts() ? applyToBoth(call) : own.apply(call);
+        });
         return done.with(done.review().with(preview.review().effect())).planned(preview.next(), preview.ringWarnings());
     }
 
-    private DeclarationResult applyToBoth(Call call) {
+    private DeclarationResult applyToBoth(DeclarationCall call) {
         LicensingDeclarations.Result facts = compareFacts(call);
-        DeclarationBody body = facts.corrected(call.body());
-        DeclarationResult result = own.compare(call.fleet(), body, call.prune(), call.caller());
+        DeclarationCall corrected = call.with(facts.corrected(call.body()));
+        DeclarationResult result = own.compare(corrected);
+        call.requireConsent(result);
         boolean removes = facts.changes().stream().anyMatch(change -> change.action() == Change.Action.REMOVE);
         if (facts.changed()) {
             writeFacts(call, DeclaredFacts.of(call.body(), result.created()), call.prune() && !removes);
         }
         if (result.changed()) {
-            result = write(call, body);
+            result = own.apply(corrected);
         }
         if (removes) {
             writeFacts(call, DeclaredFacts.of(call.body(), false), true);
@@ -80,11 +66,7 @@ class JointDeclaration {
         return result.and(facts.changed(), facts.changes());
     }
 
-    private DeclarationResult write(Call call, DeclarationBody body) {
-        return own.apply(call.fleet(), body, call.prune(), call.caller());
-    }
-
-    private LicensingDeclarations.Result compareFacts(Call call) {
+    private LicensingDeclarations.Result compareFacts(DeclarationCall call) {
         DeclaredFacts facts =
                 DeclaredFacts.of(call.body(), own.find(call.fleet()).isEmpty());
         try {
@@ -94,7 +76,7 @@ class JointDeclaration {
         }
     }
 
-    private void writeFacts(Call call, DeclaredFacts facts, boolean prune) {
+    private void writeFacts(DeclarationCall call, DeclaredFacts facts, boolean prune) {
         try {
             licensing.apply(call.fleet().value(), prune, call.authorization(), facts);
         } catch (CallRefused refused) {

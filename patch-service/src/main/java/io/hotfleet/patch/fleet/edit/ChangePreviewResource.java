@@ -3,6 +3,7 @@ package io.hotfleet.patch.fleet.edit;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.declaration.DeclarationPlanner;
+import io.hotfleet.planner.ahead.FleetChange;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -15,6 +16,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
@@ -36,13 +38,12 @@ class ChangePreviewResource {
 
     @POST
     @Operation(
-            summary = "Show what a change would do to a live fleet's plan, without making it",
+            summary = "Show what a change would do to a live fleet, without making it",
             description =
-                    "It compares the plans without and with the change, for the releases up to next month's. An invalid change gets the error of its own operation.")
-    public ChangePreview preview(@PathParam("fleet") FleetId fleet, @NotNull ProposedChange change) {
-        return plans.preview(
-                fleet,
-                change.toChange(caller.get().subject(), hold -> fleets.read(fleet, hold::onClockOf)),
-                caller.hasLeft());
+                    "It lists the old and new values, and compares the plans without and with the change, for the releases up to next month's. An invalid change gets the error of its own operation.")
+    public ChangePreview preview(
+            @PathParam("fleet") FleetId fleet, @RestQuery boolean withoutPlans, @NotNull ProposedChange change) {
+        FleetChange proposed = change.toChange(caller.get().subject(), hold -> fleets.read(fleet, hold::onClockOf));
+        return withoutPlans ? plans.unplanned(fleet, proposed) : plans.preview(fleet, proposed, caller.hasLeft());
     }
 }

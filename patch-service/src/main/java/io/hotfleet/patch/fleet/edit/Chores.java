@@ -56,13 +56,15 @@ record Chores(FleetTransaction in, FleetPlan plan) {
     }
 
     /// Returns the policy in effect afterwards.
-    Policy setPolicy(StatedPolicy stated) {
+    ///
+    /// @param reset see [StatedPolicy#appliedTo]
+    Policy setPolicy(StatedPolicy stated, List<String> reset) {
         FleetDefinition before = plan.definition();
-        Policy policy = stated.replacing(before.policy());
+        Policy policy = stated.appliedTo(before.policy(), reset);
         Faults faults = new Faults();
         FleetBody.check(faults, policy, "");
         faults.throwIfAny();
-        stated.requireComplete(before.policy());
+
         PolicyChange.apply(in, before, policy);
         return policy;
     }

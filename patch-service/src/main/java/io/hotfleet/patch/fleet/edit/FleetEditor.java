@@ -12,6 +12,7 @@ import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.Versioned;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
 
 /// Changes the policy and the windows of live fleets.
 @ApplicationScoped
@@ -23,10 +24,10 @@ class FleetEditor {
     }
 
     /// @param ifMatch the version that somebody wants to change; null for any
-    Versioned<Policy> policy(FleetId id, StatedPolicy stated, String ifMatch) {
+    Versioned<Policy> policy(FleetId id, StatedPolicy stated, List<String> reset, String ifMatch) {
         return fleets.change(id, in -> {
             Versioned.require(ifMatch, in.members().version());
-            Policy policy = new Chores(in).setPolicy(stated);
+            Policy policy = new Chores(in).setPolicy(stated, reset);
             // Whoever edits the policy has reviewed it, which ends the problem UPGRADED.
             in.sql()
                     .write(

@@ -101,19 +101,19 @@ class FleetResource {
     @Audited("fleet")
     @Path("policy")
     @Operation(
-            summary = "Replace a live fleet's policy",
-            description = "Rings are reassigned and every unit is rescheduled; commands that have started continue."
-                    + " `coordination` cannot change. An external `installer` and `approvalRequired` must be"
-                    + " repeated or explicitly turned off. `zone`, `schedules`, `ringWindows` and `freezes` stay if omitted. So do"
-                    + " `pilotRoles`, `tables`, `hotpatchSchedule`, `extraWindows`, `placements`, `allowOutages`, `whenLate` and a ring's `pilot`, which null removes."
-                    + " With `If-Match`, the response is 412 if the fleet has"
-                    + " changed since it was read.")
+            summary = "Change a live fleet's policy",
+            description =
+                    "A setting, or a field of a ring, stays as it is if the request omits it or sends null. Any other"
+                            + " list or map that it sends replaces the live one. Rings are reassigned and every unit is"
+                            + " rescheduled; commands that have started continue. `coordination` cannot change."
+                            + " With `If-Match`, the response is 412 if the fleet has changed since it was read.")
     public RestResponse<Policy> policy(
             @PathParam("fleet") FleetId fleet,
             @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
+            @RestQuery List<String> reset,
             @RequestBody(required = true, content = @Content(schema = @Schema(implementation = Policy.class))) @NotNull
                     StatedPolicy policy) {
-        return editor.policy(fleet, policy, ifMatch).answer();
+        return editor.policy(fleet, policy, reset, ifMatch).answer();
     }
 
     @DELETE

@@ -67,7 +67,8 @@ record ProposedChange(
         @Pattern(regexp = MissingFix.SYNTAX) @Nullable String fix,
         @Nullable Boolean passFreeze,
         @Valid @Nullable HoldBody hold,
-        @Size(max = FOLLOWING_MAX) @Nullable List<@NotNull @Valid FollowingChange> then)
+        @Size(max = FOLLOWING_MAX) @Nullable List<@NotNull @Valid FollowingChange> then,
+        @Nullable List<@NotNull String> reset)
         implements BodyRules {
 
     private static final int FOLLOWING_MAX = 20;
@@ -161,7 +162,9 @@ record ProposedChange(
 
     private FleetChange firstChange(String caller, UnaryOperator<HoldBody> onFleetClock) {
         return switch (action) {
-            case SET_POLICY -> chore(chores -> chores.setPolicy(needed(policy, "/policy")));
+            case SET_POLICY ->
+                chore(chores ->
+                        chores.setPolicy(needed(policy, "/policy"), Objects.requireNonNullElse(reset, List.of())));
             case EDIT_MACHINES -> chore(chores -> chores.edit(needed(edit, "/edit"), caller));
             case SET_CLUSTER_WINDOW -> chore(chores -> chores.setClusterWindow(needed(name, "/name"), window));
             case SET_MACHINE_WINDOW ->

@@ -17,8 +17,8 @@ import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.patch.planner.store.OpenCommands;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.policy.FleetDefinition;
-import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.MachineRemoval;
+import io.hotfleet.planner.registry.Reconciliation;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.rest.FleetId;
@@ -118,7 +118,7 @@ public class FleetService {
     }
 
     /// Removes what an applied declaration omits, if it prunes.
-    public void prune(FleetId id, FleetDifference applied) {
+    public void prune(FleetId id, Reconciliation applied) {
         applied.prune(batch -> {
             Set<String> gone = live.change(id, batch::apply);
             gone.forEach(name -> names.forget(id, name));

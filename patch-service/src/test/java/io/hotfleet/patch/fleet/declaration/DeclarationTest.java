@@ -36,8 +36,7 @@ class DeclarationTest {
     @Test
     void aNewFleetTakesTheLiveOnlySettingsAndItsPreviewShowsThem() {
         assertThat(changes(preview(withPolicy(LIVE_ONLY))))
-                .containsExactly(
-                        "approvalRequired false -> true", "installer hotfleet -> external", "slotsMax 10000 -> 5");
+                .containsExactly("installer hotfleet -> external", "approvalRequired false -> true", "slotsMax 10000 -> 5");
 
         apply(withPolicy(LIVE_ONLY));
 
@@ -51,10 +50,10 @@ class DeclarationTest {
     @Test
     void aStatedSettingReplacesTheLiveOneButNotInAPreview() {
         apply(withPolicy(LIVE_ONLY));
-        String back = withPolicy("{'installer': 'hotfleet', 'approvalRequired': false}");
+        String back = withPolicy("{'installer': 'hotfleet', 'approvalRequired': false, 'slotsMax': 5}");
 
         assertThat(changes(preview(back)))
-                .containsExactly("approvalRequired true -> false", "installer external -> hotfleet");
+                .containsExactly("installer external -> hotfleet", "approvalRequired true -> false");
         assertThat(Api.get(fleet + "/policy").path("installer").asText()).isEqualTo("external");
 
         apply(back);
@@ -69,12 +68,15 @@ class DeclarationTest {
     void statingADefaultIsNotAChange() {
         apply(withPolicy("{}"));
 
-        assertUnchangedBy(withPolicy("{'installer': 'hotfleet', 'approvalRequired': false, 'slotsMax': 10000}"));
+        String defaults = withPolicy("{'installer': 'hotfleet', 'approvalRequired': false, 'slotsMax': 10000}");
+
+assertThat(changes(apply(defaults))).isEmpty();
+assertUnchangedBy(defaults);
     }
 
     @Test
-    void aSettingThatIsDeletedReturnsToItsDefaultUnlessItIsLiveOnly() {
-        apply(withPolicy(LIVE_ONLY));
+    void aSettingThatIsDeletedReturnsToItsDefaultUnlessItIsTheInstallerOrTheApproval() {
+apply(withPolicy("{'installer': 'external', 'approvalRequired': true}"));
         JsonNode expected = Api.get(fleet + "/policy");
         apply(withPolicy(EVERY_SETTING));
 
@@ -82,7 +84,7 @@ class DeclarationTest {
 
         assertThat(Api.get(fleet + "/policy")).isEqualTo(expected);
         assertThat(assertUnchangedBy(withPolicy("{}")).path("changes").findValuesAsText("field"))
-                .containsExactlyInAnyOrder("installer", "approvalRequired", "slotsMax");
+                .containsExactlyInAnyOrder("installer", "approvalRequired");
     }
 
     @Test
@@ -96,13 +98,12 @@ class DeclarationTest {
     }
 
     @Test
-    void omittedVotesAndAnOmittedWitnessStay() {
+    void votesAndAWitnessThatAreDeletedReturnToTheirDefaults() {
         apply(body("'policy': {}", "'witness': 'cloud', 'withoutVote': ['c-3'],"));
 
-        assertThat(changes(apply(withPolicy("{}")))).isEmpty();
-        assertThat(Api.get(fleet + "/clusters/c").path("withoutVote")).hasToString("[\"c-3\"]");
-        assertThat(changes(apply(body("'policy': {}", "'withoutVote': [],"))))
-                .containsExactly("withoutVote c-3 -> none");
+        assertThat(Api.put(fleet + "/declaration?anyTime=true", withPolicy("{}")).status()).isEqualTo(428);
+assertThat(Api.get(fleet + "/clusters/c").path("witness").asText()).isEqualTo("cloud");
+assertThat(changes(apply(withPolicy("{}")))).contains("withoutVote c-3 -> none").anyMatch(change -> change.startsWith("witness cloud"));
     }
 
     @Test
@@ -129,13 +130,13 @@ class DeclarationTest {
     }
 
     @Test
-    void editingRingsListsTheMachinesThatMove() {
+    void editingRingsMovesTheMachines() {
         String rings = "{'rings': [{'name': 'test', 'machines': ['%s']}, {'name': 'broad', 'sharePercent': 100}]}";
         apply(withPolicy(rings.formatted("F*")));
 
         JsonNode result = apply(withPolicy(rings.formatted("c")));
 
-        assertThat(changes(result)).contains("ring broad -> test", "ring test -> broad");
+        assertThat(changes(result)).singleElement().asString().startsWith("rings F*");
         assertThat(result.at("/rings/1/names")).hasToString("[\"fs\"]");
         assertThat(Api.get(fleet + "/inventory?ring=test").findValuesAsText("machine"))
                 .containsExactly("c-1", "c-2", "c-3");
@@ -150,12 +151,13 @@ class DeclarationTest {
         assertThat(Api.put(fleet + "/declaration?anyTime=true", withPolicy(cycle))
                         .toString())
                 .contains("c before fs before c");
-        for (String policy : List.of(cycle, "{}", "{'order': [null]}", "{'order': [{'first': [null]}]}")) {
+        for (String policy : List.of(cycle,  "{'order': [null]}", "{'order': [{'first': [null]}]}")) {
             assertThat(Api.put(fleet + "/policy", json(policy)).status())
                     .as(policy)
                     .isEqualTo(400);
         }
-        assertThat(Api.put(fleet + "/policy", json("{'order': []}")).ok().path("order"))
+        assertThat(Api.put(fleet + "/policy", "{}").ok().path("order")).hasSize(1);
+assertThat(Api.put(fleet + "/policy", json("{'order': []}")).ok().path("order"))
                 .isEmpty();
     }
 
@@ -170,7 +172,7 @@ class DeclarationTest {
     }
 
     private JsonNode apply(String body) {
-        return Api.put(fleet + "/declaration?anyTime=true", body).ok();
+        return Api.put(fleet + "/declaration?anyTime=true", body.replaceFirst("\\{", "{\"yes\": true, ")).ok();
     }
 
     private JsonNode preview(String body) {

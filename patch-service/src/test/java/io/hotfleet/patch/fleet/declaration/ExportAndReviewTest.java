@@ -3,44 +3,27 @@ package io.hotfleet.patch.fleet.declaration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.hotfleet.access.Caller;
-import io.hotfleet.apply.ApplyRequest;
 import io.hotfleet.apply.ApplyText;
-import io.hotfleet.apply.Declaration;
-import io.hotfleet.apply.FleetApplier;
-import io.hotfleet.apply.Registry;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
-import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.cluster.LimitsBody;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Facts;
-import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.inventory.Source;
-import io.hotfleet.inventory.vendor.VendorFiles;
-import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport;
-import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.registry.AppliedValues;
-import io.hotfleet.planner.registry.DeclarationReview;
-import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.MachineRemoval;
 import io.hotfleet.planner.registry.RecordedMove;
-import io.hotfleet.planner.registry.RingMove;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.topology.Topology;
-import io.hotfleet.rest.FleetId;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -55,8 +38,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("thorough")
 class ExportAndReviewTest {
     private static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
-    private static final JsonMapper JSON =
-            JsonMapper.builder().findAndAddModules().build();
     private static final String SAFE = """
     zone: Europe/Berlin
     defaults: {window: saturday 22:00 6h}
@@ -72,16 +53,14 @@ class ExportAndReviewTest {
       otherUpdates: with-restart
     """;
 
-    private final Live live = new Live();
+    private final FilesInMemory live = new FilesInMemory();
     private SplittableRandom random;
 
     @Test
-    void placementsAreMergedByMachineAndOnlyPruningRemovesThem() {
+    void placementsAreMergedByMachineAndOnlyADeletedLineRemovesOne() {
         String servers = "servers: [h1, h2, a, b]";
         String table = "name,product,Host\nh1,Win2025,\nh2,Win2025,\na,Win2025,h2\n";
         live.apply(false, "servers: [h1, h2, {name: [a, b], runsOn: h1, migrates: false, site: North}]");
-        assertThat(live.apply(false, servers).changed()).isFalse();
-
         ApplyResult moved = live.apply(false, table);
         assertThat(new ApplyText(null).render(moved))
                 .contains("(a): runsOn h1 -> h2")
@@ -96,12 +75,10 @@ class ExportAndReviewTest {
         assertThatThrownBy(() -> live.apply(false, "servers: [{name: h2, runsOn: a}]"))
                 .hasMessageContaining("run on itself");
 
-        assertThat(live.apply(true, servers).review().risks())
-                .singleElement()
-                .asString()
-                .contains("a (Host: none instead of h2)");
-        assertThat(live.fleet.model().plan().definition().policy().allPlacements())
-                .isEmpty();
+        assertThat(risks(servers)).anyMatch(risk -> risk.endsWith("(Host): b"));
+        assertThat(live.policy().allPlacements())
+                .as("a table has stated the host of a")
+                .containsExactly(Placement.on("h2", List.of("a"), List.of()));
     }
 
     @Test
@@ -283,8 +260,8 @@ class ExportAndReviewTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
     failureGate: {number: 0}   | ''          | Failure limit: automatic instead of 0
-    soak: 1d                   | soak: 1h    | Rings: test (tst, soak
-    2027-01-06                 | 2027-01-05  | Freezes:
+    soak: 1d                   | soak: 1h    | Rings (test): tst, soak 1 hour instead of tst, soak 1 day
+    2027-01-06                 | 2027-01-05  | Freezes (2026-12-20): 2026-12-20 – 2027-01-05 instead of
     clusterSoak: 30m           | 'clusterSoak: 0m' | Soak time between cluster nodes
     window: saturday 22:00 6h  | cores: 16   | lose their maintenance window
     witnessHost: tst           | witness: none | protects their quorum: sql
@@ -310,16 +287,18 @@ class ExportAndReviewTest {
     }
 
     @Test
-    void revertedEditAndEmptiedHoldAreRisksEvenAfterAnotherApply() {
+    void overwrittenEditAndEmptiedHoldAreRisksEvenAfterAnotherApply() {
         live.apply(false, SAFE);
         live.move("dc-1", "test");
         live.fleet.hold(new FleetHold("audit", "test", null, null, "audit", NOW, null));
         assertThat(risks("name,product\nnew,Windows Server 2025 Standard\n")).isEmpty();
 
+        assertThat(risks(SAFE)).isEmpty();
+        live.overwriteEdits = List.of("ring:dc-1");
         assertThat(risks(SAFE))
                 .satisfiesExactly(
                         hold -> assertThat(hold).endsWith("audit no longer holds these machines: dc-1"),
-                        edit -> assertThat(edit).startsWith("Reverts a change"));
+                        edit -> assertThat(edit).startsWith("Overwrites a change"));
         assertThat(risks(SAFE.replace("1d", "2d"))).isEmpty();
     }
 
@@ -330,7 +309,7 @@ class ExportAndReviewTest {
         // As version 0.4.0 stored them.
         stored.put("policy rings", 2009342054);
         stored.remove("policy extraWindows");
-        live.applied = new AppliedValues(stored);
+        live.applied = new AppliedValues(stored, Set.of());
 
         assertThat(risks("""
                 servers: [a, b]
@@ -403,14 +382,14 @@ class ExportAndReviewTest {
     }
 
     @Test
-    void eachEditThatANewerTableWouldRevertCanBeKept() {
+    void eachEditStaysUnlessItIsOverwritten() {
         String table =
                 "name,product,ring\nt,windows-server-2025,test\na,windows-server-2025,prod\nb,windows-server-2025,prod\nc,windows-server-2025,prod\n";
         live.apply(false, "policy: {rings: [{name: test}, {name: prod, share: 100%}]}", table);
         live.move("a", "test");
         live.move("b", "test");
         live.fleet.remove(live.fleet.model().topology().find("c").orElseThrow().number());
-        live.keepEdits = List.of("ring:a", "machine:c");
+        live.overwriteEdits = List.of("ring:b");
 
         Review review =
                 live.apply(false, table + "new,windows-server-2025,test\n").review();
@@ -421,7 +400,7 @@ class ExportAndReviewTest {
                 .containsExactly("ring:b");
         assertThat(live.fleet.model().topology().units().map(unit -> unit.name() + unit.ring()))
                 .containsExactlyInAnyOrder("t0", "a0", "b1", "new0");
-        live.keepEdits = List.of();
+        live.overwriteEdits = List.of();
         assertThat(live.apply(false, table).review().conflicts())
                 .map(Review.Conflict::id)
                 .containsExactly("machine:c", "ring:a");
@@ -436,20 +415,19 @@ class ExportAndReviewTest {
     }
 
     @Test
-    void aTableThatRevertsARecordedMoveSaysSoAndTheMoveCanBeKept() {
+    void aRecordedMoveStaysUnlessItIsOverwritten() {
         String table = "name,os,runsOn\na,Windows Server 2025,esx-1\nb,Windows Server 2025,esx-1\n";
         live.choices = List.of("runsOn=runsOn");
         live.apply(false, table);
         new RecordedMove(live.fleet).record(List.of("b"), "esx-2");
 
-        live.keepEdits = List.of("runsOn:b");
         live.apply(true, table);
         assertThat(live.fleet.model().plan().definition().policy().allPlacements())
                 .extracting(placement -> placement.name() + placement.machines())
                 .containsExactlyInAnyOrder("esx-1[a]", "esx-2[b]");
 
-        live.keepEdits = List.of();
-        assertThat(risks(table)).singleElement().asString().contains("Reverts", "Host (b)");
+        live.overwriteEdits = List.of("runsOn:b");
+        assertThat(risks(table)).singleElement().asString().contains("Overwrites", "Host (b)");
         assertThat(risks(table.replace("esx-1", "esx-3"))).isEmpty();
     }
 
@@ -469,85 +447,6 @@ class ExportAndReviewTest {
         return live.apply(false, file).review().risks().stream()
                 .map(FleetProblem.Text::text)
                 .toList();
-    }
-
-    static final class Live implements Registry {
-        final Map<String, Facts> facts = new HashMap<>();
-        List<String> keepEdits = List.of();
-        List<String> choices = List.of();
-        InMemoryLiveFleet fleet;
-        private AppliedValues applied;
-
-        void move(String machine, String ring) {
-            Topology topology = fleet.model().topology();
-            fleet.setPolicy(RingMove.of(
-                    fleet.model().plan().definition().policy(),
-                    List.of(topology.unitOf(topology.find(machine).orElseThrow().number())),
-                    ring));
-        }
-
-        ApplyResult apply(boolean prune, String... texts) {
-            List<Source> files = Stream.of(texts)
-                    .map(text -> new Source(
-                            text.startsWith("name") ? "a.csv" : "a.yaml",
-                            () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                            text.contains(",ring\n") ? List.of("ring=ring") : choices))
-                    .toList();
-            return FleetApplier.of(
-                            new ApplyRequest(files, "f", false, prune, true, null, null, keepEdits),
-                            Caller.service("test"),
-                            VendorFiles.shipped(),
-                            NOW,
-                            this)
-                    .apply(this, FleetApplier.Nodes.NONE);
-        }
-
-        @Override
-        public DeclarationResult apply(FleetId id, Declaration declaration, boolean prune) {
-            DeclarationBody body =
-                    JSON.convertValue(declaration, DeclarationBody.class).withoutRetired();
-            if (fleet == null) {
-                fleet = new InMemoryLiveFleet(
-                        "f", body.ofNewFleet(), VendorFiles.shipped().catalogue(), NOW);
-            }
-            // The installed update is the engine's, which compares it itself.
-            body.members().machines().forEach(group -> group.names()
-                    .forEach(name ->
-                            facts.put(name, Facts.fromJson(group.facts()).withKb(null))));
-            // This store has no entitlements, and pilots are chosen by them.
-            Map<String, Status> unknown =
-                    facts.keySet().stream().collect(Collectors.toMap(name -> name, _ -> Status.UNKNOWN));
-            FleetDifference difference =
-                    FleetDifference.of(fleet, body.with(unknown, Map.of()).declaration(prune), Object::toString);
-            DeclarationReview review =
-                    DeclarationReview.of(fleet, difference.afterwards(), Optional.ofNullable(applied));
-            DeclarationResult result = difference.result(applied == null, null).with(review.review());
-            applied = review.written();
-            difference.apply(fleet);
-            return result;
-        }
-
-        @Override
-        public Optional<Registry.Registered> find(FleetId id) {
-            return Optional.ofNullable(fleet)
-                    .map(_ -> new Registry.Registered(
-                            false,
-                            new Registry.Definition(
-                                    1,
-                                    null,
-                                    List.of(),
-                                    fleet.model().plan().definition().policy())));
-        }
-
-        @Override
-        public List<String> machines(FleetId id) {
-            return fleet.model().topology().machines().map(Member::name).toList();
-        }
-
-        @Override
-        public DeclarationResult preview(FleetId id, Declaration declaration, boolean prune) {
-            throw new AssertionError("these requests need no preview");
-        }
     }
 
     @Test

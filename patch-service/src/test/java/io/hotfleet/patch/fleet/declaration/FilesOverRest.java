@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.access.Caller;
 import io.hotfleet.apply.ApplyRequest;
+import io.hotfleet.apply.Consent;
 import io.hotfleet.apply.Declaration;
 import io.hotfleet.apply.FleetApplier;
 import io.hotfleet.apply.Registry;
@@ -31,14 +32,19 @@ record FilesOverRest(FleetId id, ObjectMapper json) implements Registry {
         return "fleets/" + id;
     }
 
+    /// Confirms every loss.
     ApplyResult run(boolean dryRun, boolean prune, String... texts) {
+        return run(dryRun, prune, new Consent(true, null, List.of(), List.of(), List.of()), texts);
+    }
+
+    ApplyResult run(boolean dryRun, boolean prune, Consent consent, String... texts) {
         List<Source> files = new ArrayList<>();
         for (String text : texts) {
             String name = "file" + files.size()
                     + (text.startsWith("[") ? ".json" : text.startsWith("name") ? ".csv" : ".yaml");
             files.add(new Source(name, () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
         }
-        ApplyRequest request = new ApplyRequest(files, id.value(), dryRun, prune, false, null, null);
+        ApplyRequest request = new ApplyRequest(files, id.value(), dryRun, prune, false, null, null, consent);
         return FleetApplier.of(request, Caller.service("test"), VendorFiles.shipped(), NOW, this)
                 .apply(this, FleetApplier.Nodes.NONE);
     }

@@ -24,7 +24,7 @@ class LaterProposalsTest {
     private static final String TABLE = "name,product,roles,Application\ns1,Win2019,web,Shop\ns2,Win2019,web,Shop\n";
     private static final String LATER = TABLE + "h1,Win2019,web,HR\nh2,Win2019,web,HR\n";
 
-    private ExportAndReviewTest.Live live = new ExportAndReviewTest.Live();
+    private FilesInMemory live = new FilesInMemory();
 
     @BeforeEach
     void createFleet() {
@@ -56,7 +56,7 @@ class LaterProposalsTest {
 
     @Test
     void anotherQuestionHoldsOnlyItsMachinesUntilItIsAnswered() {
-        live = new ExportAndReviewTest.Live();
+        live = new FilesInMemory();
         live.apply(false, TABLE);
         String table = "name,product,Reboot setting\ns1,Win2019,IfRequired\ns2,Win2019,Never\n";
 

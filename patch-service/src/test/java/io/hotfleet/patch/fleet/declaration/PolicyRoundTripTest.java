@@ -1,6 +1,7 @@
 package io.hotfleet.patch.fleet.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Whatever the service accepts as a policy survives a file and a client of the previous release.
+/// Whatever the service accepts as a policy survives a file, and a request that omits some of it.
 @Tag("thorough")
 class PolicyRoundTripTest {
     private static final JsonMapper JSON =
@@ -43,7 +44,7 @@ class PolicyRoundTripTest {
              "rings": [{"name": "test", "machines": ["a"]}, {"name": "early", "sharePercent": 20, "pilot": false},
                        {"name": "broad", "sharePercent": 100}]}""";
 
-    private final ExportAndReviewTest.Live live = new ExportAndReviewTest.Live();
+    private final FilesInMemory live = new FilesInMemory();
 
     static LongStream seeds() {
         return LongStream.range(0, Long.getLong("hotfleet.export.seeds", 100));
@@ -67,7 +68,7 @@ class PolicyRoundTripTest {
         }
         // The live fleet keeps what a file omits, so only a new fleet shows that the file is complete.
         assertThat(meaning(checked)).as(file).isEqualTo(meaning(policy));
-        assertThat(stated(withOmissions(policy)).replacing(policy))
+        assertThat(stated(withOmissions(policy)).appliedTo(policy, List.of()))
                 .as("written back with omissions")
                 .isEqualTo(policy);
     }
@@ -86,29 +87,40 @@ class PolicyRoundTripTest {
                 .containsExactly(PolicySetting.COORDINATION);
     }
 
+    /// The case s18.
     @Test
-    void ringKeepsOmittedFieldsWhenARequestRenamesItAndAddsAnother() throws IOException {
+    void requestWithOneFieldKeepsEverythingElse() throws IOException {
         Policy policy = JSON.readValue(PILOTS, Policy.class);
-        ObjectNode sent = withOmissions(policy);
-        sent.withObject("/rings/1").put("name", "second");
-        sent.withArray("rings").insertObject(2).put("name", "third").put("sharePercent", 50);
 
-        assertThat(stated(sent).replacing(policy).rings())
+        assertThat(stated(JSON.readTree("{\"deadlineMinutes\": 20160, \"rings\": null, \"pilotRoles\": null}"))
+                        .appliedTo(policy, List.of()))
+                .isEqualTo(policy.with(PolicySetting.DEADLINE, 20_160));
+    }
+
+    @Test
+    void ringKeepsOmittedFieldsWhenARequestRenamesItOrAddsAnother() throws IOException {
+        Policy policy = JSON.readValue(PILOTS, Policy.class);
+        ObjectNode renaming = withOmissions(policy);
+        renaming.withObject("/rings/1").put("name", "second").remove("sharePercent");
+        ObjectNode adding = withOmissions(policy);
+        adding.withArray("rings").insertObject(2).put("name", "third").put("sharePercent", 50);
+
+        assertThat(stated(renaming).appliedTo(policy, List.of()).rings().get(1))
+                .extracting(Policy.Ring::name, Policy.Ring::sharePercent, Policy.Ring::pilot)
+                .containsExactly("second", 20.0, false);
+        assertThat(stated(adding).appliedTo(policy, List.of()).rings())
                 .map(Policy.Ring::pilot)
                 .containsExactly(null, false, null, null);
     }
 
     @Test
-    void nullRemovesWhatAnOmissionKeeps() throws IOException {
+    void resetRemovesWhatAnOmissionKeeps() throws IOException {
         Policy policy = JSON.readValue(PILOTS, Policy.class);
-        ObjectNode sent = withOmissions(policy)
-                .putNull("pilotRoles")
-                .putNull("hotpatchSchedule")
-                .putNull("tables");
-        sent.withObject("/rings/1").putNull("pilot");
+        StatedPolicy sent = stated(withOmissions(policy));
 
-        assertThat(stated(sent).replacing(policy))
-                .isEqualTo(stated(withOmissions(policy)).policy());
+        assertThat(sent.appliedTo(policy, List.of("pilotRoles", "hotpatchSchedule", "tables", "rings")))
+                .isEqualTo(sent.policy());
+        assertThatThrownBy(() -> sent.appliedTo(policy, List.of("deadline"))).isInstanceOf(ProblemException.class);
     }
 
     private Policy randomLivePolicy(long seed) {
@@ -128,7 +140,10 @@ class PolicyRoundTripTest {
     /// Takes the steps of `PUT /policy`.
     private boolean isAccepted(Policy wanted) {
         try {
-            Policy policy = stated(JSON.valueToTree(wanted)).replacing(policy());
+            Policy policy = stated(JSON.valueToTree(wanted))
+                    .appliedTo(
+                            policy(),
+                            PolicySetting.ALL.stream().map(PolicySetting::field).toList());
             Faults faults = new Faults();
             FleetBody.check(faults, policy, "");
             faults.throwIfAny();

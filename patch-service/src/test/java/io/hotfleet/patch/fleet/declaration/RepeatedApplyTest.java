@@ -44,21 +44,18 @@ class RepeatedApplyTest {
     }
 
     @Test
-    void anOmittedWitnessHostStaysUnlessItIsPruned() {
+    void aDeletedWitnessHostIsALoss() {
         apply(RELATED);
         assertThat(apply(RELATED).changed()).isFalse();
         String shorter = RELATED.replace(", witnessHost: fs, storageSpacesDirect: true", "");
 
-        assertThat(apply(shorter).changed()).isFalse();
-        assertThat(text(new FilesOverRest(id, json).run(true, true, shorter))).contains("witnessHost fs");
+        assertThat(text(new FilesOverRest(id, json).run(true, false, shorter))).contains("witnessHost fs -> none", "Removes a protection");
     }
 
     @Test
-    void machinesThatStayWithoutTheirLinesRemainWitnessHostsAndMembersOfGroups() {
+    void machinesThatStayWithoutTheirLinesRemainMembersOfGroups() {
         apply(RELATED);
-        String edited = RELATED.replace("witnessHost: fs, ", "")
-                .replace("[fs, ", "[")
-                .replace(", dc-2,", ",")
+        String edited = RELATED.replace(", dc-2,", ",")
                 .replace("[dc-1, dc-2]", "[dc-1, web-1]")
                 .replace("Direct: true", "Direct: false, dynamicQuorum: false");
 
@@ -77,19 +74,18 @@ class RepeatedApplyTest {
     }
 
     @Test
-    void omittedLimitsOfAGroupStayUnlessTheyArePruned() {
+    void deletedLimitsOfAGroupReturnToTheirDefaults() {
         String plain = PLAIN.replace("[web-1, web-2]", "['web-[1-4]']")
                 + "neverTogether: [{name: web, machines: 'web-[1-4]'}]";
         String limited =
                 plain.replace("{name: web,", "{name: web, maxUnavailable: 50%, minAvailable: 2, proposed: true,");
         apply(limited);
         assertThat(apply(limited).changed()).isFalse();
-        assertThat(apply(plain).changed()).isFalse();
+        
         assertThat(Api.get(path + "/groups").at("/items/0").toString())
                 .endsWith("\"maxUnavailable\":\"50%\",\"minAvailable\":2,\"proposed\":true}");
 
-        assertThat(text(prune(plain)))
-                .contains("maxUnavailable 50% -> 1", "minAvailable 2 -> 0", "proposed true -> false");
+        assertThat(text(apply(plain))).contains("maxUnavailable 50% -> 1", "minAvailable 2 -> 0", "proposed true -> false");
         assertThat(Api.get(path + "/groups").at("/items/0").has("minAvailable")).isFalse();
     }
 
@@ -127,14 +123,14 @@ class RepeatedApplyTest {
     }
 
     @Test
-    void aFileSetsTheLiveOnlySettingsAndTheyOutliveTheirLines() {
+    void aFileSetsTheLiveOnlySettingsAndTheInstallerAndTheApprovalOutliveTheirLines() {
         String policy = "policy: {installer: external, approvalRequired: true, slotsMax: 2, ifRestartNeeded: hold}\n";
         assertThat(text(apply(PLAIN + policy)))
-                .contains("installer hotfleet -> external", "approvalRequired false -> true", "slotsMax 10000 -> 2");
+                .contains("Installer: hotfleet -> another tool", "Approval required: no -> yes", "Simultaneous slots: 10000 -> 2");
 
         assertThat(text(apply(PLAIN)))
                 .contains(
-                        "ifRestartNeeded hold -> fall-back", "approvalRequired stays true", "each rollout waits until");
+                        "Simultaneous slots: 2 -> 10000", "stays", "each rollout waits until");
         assertThat(Api.get(path + "/policy").path("installer").asText()).isEqualTo("external");
     }
 

@@ -180,7 +180,7 @@ class TablesAloneTest {
 
         assertThat(changes(apply(false, table("new", "roles", "")))).containsExactly("ADD [new]");
         assertThat(changes(apply(false, file.replace("sunday", "monday"))))
-                .contains("CHANGE [sql] window monday 02:00 4 UTC");
+                .containsExactly("CHANGE [prod] ringWindows monday 02:00 4 UTC");
     }
 
     @Test

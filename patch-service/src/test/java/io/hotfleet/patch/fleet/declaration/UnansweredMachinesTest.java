@@ -18,7 +18,7 @@ class UnansweredMachinesTest {
     private static final String FIRST = "name,product\nkept,Win2025\nupgraded,Win2019\n";
     private static final String LATER = "name,product\nkept,Win2025\nupgraded,Win2025\nadded,Win2025\nold,Win2019\n";
 
-    private final ExportAndReviewTest.Live live = new ExportAndReviewTest.Live();
+    private final FilesInMemory live = new FilesInMemory();
 
     @BeforeEach
     void createFleet() {

@@ -16,6 +16,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +75,8 @@ class UploadPlansTest {
     private DeclarationResult apply(BooleanSupplier outOfTime) {
         DeclarationBody body = StrictJson.read(
                 new ByteArrayInputStream(DECLARATION.getBytes(StandardCharsets.UTF_8)), DeclarationBody.class);
-        return declarations.apply(new JointDeclaration.Call(new FleetId(fleet), body, false, "admin", null, outOfTime));
+        return declarations.apply(
+                new DeclarationCall(new FleetId(fleet), body, false, Set.of(), "admin", null, outOfTime));
     }
 
     private static JsonNode setUp() {

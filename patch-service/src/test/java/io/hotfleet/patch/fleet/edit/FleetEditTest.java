@@ -44,7 +44,7 @@ class FleetEditTest {
     }
 
     @Test
-    void newerFieldsStayIfOmittedAndNullRemovesThem() {
+    void fieldsStayIfTheyAreOmittedOrNullUntilTheyAreReset() {
         String rings = "'rings': [{'name': 'test', 'machines': ['c']}, {'name': 'rest', 'sharePercent': 100%s}]";
         String newer =
                 "'pilotRoles': 'all', 'hotpatchSchedule': 'mon-fri 18:00-23:00', 'tables': {'leaveOut': ['auto']}, 'extraWindows': {'test': 'wed 19:00 4h'}, ";
@@ -54,8 +54,10 @@ class FleetEditTest {
         assertThat(putPolicy(rings.formatted(""))).isEqualTo(all);
         assertThat(putPolicy("'pilotRoles': null, 'hotpatchSchedule': null, 'tables': null, 'extraWindows': null, "
                         + rings.formatted(", 'pilot': null")))
-                .contains("rest")
-                .doesNotContain("pilot", "hotpatchSchedule", "tables", "extraWindows");
+                .isEqualTo(all);
+assertThat(all).as("a ring with a new name inherits nothing").doesNotContain("perRole");
+assertThat(Api.put("fleets/" + fleet + "/policy?reset=pilotRoles&reset=hotpatchSchedule&reset=tables&reset=extraWindows&reset=rings", ("{" + rings.formatted("") + "}").replace('\'', '"')).ok().toString())
+.contains("rest").doesNotContain("pilot", "hotpatchSchedule", "tables", "extraWindows");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.hotfleet.planner.ahead;
+package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -6,7 +6,6 @@ import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetDefinition;
-import io.hotfleet.planner.registry.FleetSettings;
 import io.hotfleet.planner.unit.Unit;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,10 +19,10 @@ import org.jspecify.annotations.NullMarked;
 
 /// The machines that a change moves to another ring, whether or not it names them.
 @NullMarked
-record RingChanges(FleetSettings before, FleetSettings after) {
+public record RingChanges(FleetSettings before, FleetSettings after) {
     private record Arrival(String ring, boolean changesWindow) {}
 
-    List<Message> all() {
+    public List<Message> all() {
         return namesBy(moved(), unit -> new Arrival(ringName(unit), changesWindow(unit))).entrySet().stream()
                 .map(group -> {
                     List<String> names = group.getValue();
@@ -37,7 +36,7 @@ record RingChanges(FleetSettings before, FleetSettings after) {
     }
 
     /// Those that move only because of the policy's order.
-    List<Message> byOrder(FleetDefinition changed) {
+    public List<Message> byOrder(FleetDefinition changed) {
         if (after.policy().orders().isEmpty() || moved().findAny().isEmpty()) {
             return List.of();
         }
@@ -56,8 +55,10 @@ record RingChanges(FleetSettings before, FleetSettings after) {
         return after.topology()
                 .units()
                 .filter(unit -> before.topology().hasUnit(unit.number()))
-                .filter(unit -> !ringName(unit)
-                        .equals(before.policy().ringName(before.topology().ring(unit.number()))));
+                .filter(unit -> {
+                    String former = before.policy().ringName(before.topology().ring(unit.number()));
+                    return unit.ring() != after.policy().successorOf(former, before.policy());
+                });
     }
 
     private boolean changesWindow(Unit unit) {
