@@ -66,7 +66,9 @@ class ChangePreviewResourceTest {
                 .isEqualTo(preview);
         assertThat(Api.post(fleet + "/declaration/preview", json(DECLARATION.replace("saturday", "friday")))
                         .ok()
-                        .at("/review/effect/moves")).isNotEmpty().isEqualTo(preview.get("moves"));
+                        .at("/review/effect/moves"))
+                .isNotEmpty()
+                .isEqualTo(preview.get("moves"));
 
         Api.put(fleet + "/clusters/c/window", json(FRIDAY)).ok();
 
@@ -89,7 +91,8 @@ class ChangePreviewResourceTest {
         Api.put(fleet + "/groups", json("[{'group': 'g', 'machines': ['s', 't', 'c-1']}]"))
                 .ok();
 
-        assertThat(risks("{'action': 'SET_POLICY', 'reset': ['failureGate'], 'policy': {%s}}".formatted(RINGS))).contains("Failure limit: automatic");
+        assertThat(risks("{'action': 'SET_POLICY', 'reset': ['failureGate'], 'policy': {%s}}".formatted(RINGS)))
+                .contains("Failure limit: automatic");
         assertThat(risks("{'action': 'SET_CLUSTER_WINDOW', 'name': 'c'}")).contains("at any time: c-1, c-2");
         assertThat(risks("{'action': 'SET_WITNESS', 'name': 'c', 'witness': {'witness': 'none'}}"))
                 .contains("lose their witness");

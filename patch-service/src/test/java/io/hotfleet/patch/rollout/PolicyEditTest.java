@@ -31,7 +31,7 @@ class PolicyEditTest extends LiveTest {
         Api.Answer forgetful = Api.put(fleet.path("/policy"), "{\"slotsMax\": 5}");
 
         assertThat(forgetful.ok().path("installer").asText()).isEqualTo("external");
-assertThat(forgetful.ok().path("approvalRequired").asBoolean()).isTrue();
+        assertThat(forgetful.ok().path("approvalRequired").asBoolean()).isTrue();
         Api.put(fleet.path("/policy"), "{\"installer\": \"hotfleet\", \"approvalRequired\": false}")
                 .ok();
     }

@@ -212,8 +212,7 @@ public record DeclaredPolicy(
     /// The same for freezes.
     private static @Nullable List<Freeze> mergedFreezes(
             @Nullable List<Freeze> live, @Nullable List<Freeze> owned, @Nullable List<Freeze> stated) {
-        List<Freeze> others = Stream.ofNullable(live)
-                .flatMap(List::stream)
+        List<Freeze> others = Objects.requireNonNullElse(live, List.<Freeze>of()).stream()
                 .filter(freeze -> !hasNamesake(owned, freeze) && !hasNamesake(stated, freeze))
                 .toList();
         return joined(others, stated);

@@ -36,7 +36,8 @@ class DeclarationTest {
     @Test
     void aNewFleetTakesTheLiveOnlySettingsAndItsPreviewShowsThem() {
         assertThat(changes(preview(withPolicy(LIVE_ONLY))))
-                .containsExactly("installer hotfleet -> external", "approvalRequired false -> true", "slotsMax 10000 -> 5");
+                .containsExactly(
+                        "installer hotfleet -> external", "approvalRequired false -> true", "slotsMax 10000 -> 5");
 
         apply(withPolicy(LIVE_ONLY));
 
@@ -70,13 +71,13 @@ class DeclarationTest {
 
         String defaults = withPolicy("{'installer': 'hotfleet', 'approvalRequired': false, 'slotsMax': 10000}");
 
-assertThat(changes(apply(defaults))).isEmpty();
-assertUnchangedBy(defaults);
+        assertThat(changes(apply(defaults))).isEmpty();
+        assertUnchangedBy(defaults);
     }
 
     @Test
     void aSettingThatIsDeletedReturnsToItsDefaultUnlessItIsTheInstallerOrTheApproval() {
-apply(withPolicy("{'installer': 'external', 'approvalRequired': true}"));
+        apply(withPolicy("{'installer': 'external', 'approvalRequired': true}"));
         JsonNode expected = Api.get(fleet + "/policy");
         apply(withPolicy(EVERY_SETTING));
 
@@ -101,9 +102,13 @@ apply(withPolicy("{'installer': 'external', 'approvalRequired': true}"));
     void votesAndAWitnessThatAreDeletedReturnToTheirDefaults() {
         apply(body("'policy': {}", "'witness': 'cloud', 'withoutVote': ['c-3'],"));
 
-        assertThat(Api.put(fleet + "/declaration?anyTime=true", withPolicy("{}")).status()).isEqualTo(428);
-assertThat(Api.get(fleet + "/clusters/c").path("witness").asText()).isEqualTo("cloud");
-assertThat(changes(apply(withPolicy("{}")))).contains("withoutVote c-3 -> none").anyMatch(change -> change.startsWith("witness cloud"));
+        assertThat(Api.put(fleet + "/declaration?anyTime=true", withPolicy("{}"))
+                        .status())
+                .isEqualTo(428);
+        assertThat(Api.get(fleet + "/clusters/c").path("witness").asText()).isEqualTo("cloud");
+        assertThat(changes(apply(withPolicy("{}"))))
+                .contains("withoutVote c-3 -> none")
+                .anyMatch(change -> change.startsWith("witness cloud"));
     }
 
     @Test
@@ -151,13 +156,13 @@ assertThat(changes(apply(withPolicy("{}")))).contains("withoutVote c-3 -> none")
         assertThat(Api.put(fleet + "/declaration?anyTime=true", withPolicy(cycle))
                         .toString())
                 .contains("c before fs before c");
-        for (String policy : List.of(cycle,  "{'order': [null]}", "{'order': [{'first': [null]}]}")) {
+        for (String policy : List.of(cycle, "{'order': [null]}", "{'order': [{'first': [null]}]}")) {
             assertThat(Api.put(fleet + "/policy", json(policy)).status())
                     .as(policy)
                     .isEqualTo(400);
         }
         assertThat(Api.put(fleet + "/policy", "{}").ok().path("order")).hasSize(1);
-assertThat(Api.put(fleet + "/policy", json("{'order': []}")).ok().path("order"))
+        assertThat(Api.put(fleet + "/policy", json("{'order': []}")).ok().path("order"))
                 .isEmpty();
     }
 
@@ -172,7 +177,8 @@ assertThat(Api.put(fleet + "/policy", json("{'order': []}")).ok().path("order"))
     }
 
     private JsonNode apply(String body) {
-        return Api.put(fleet + "/declaration?anyTime=true", body.replaceFirst("\\{", "{\"yes\": true, ")).ok();
+        return Api.put(fleet + "/declaration?anyTime=true", body.replaceFirst("\\{", "{\"yes\": true, "))
+                .ok();
     }
 
     private JsonNode preview(String body) {

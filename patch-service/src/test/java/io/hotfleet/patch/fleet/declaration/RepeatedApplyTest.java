@@ -49,7 +49,8 @@ class RepeatedApplyTest {
         assertThat(apply(RELATED).changed()).isFalse();
         String shorter = RELATED.replace(", witnessHost: fs, storageSpacesDirect: true", "");
 
-        assertThat(text(new FilesOverRest(id, json).run(true, false, shorter))).contains("witnessHost fs -> none", "Removes a protection");
+        assertThat(text(new FilesOverRest(id, json).run(true, false, shorter)))
+                .contains("witnessHost fs -> none", "Removes a protection");
     }
 
     @Test
@@ -81,11 +82,12 @@ class RepeatedApplyTest {
                 plain.replace("{name: web,", "{name: web, maxUnavailable: 50%, minAvailable: 2, proposed: true,");
         apply(limited);
         assertThat(apply(limited).changed()).isFalse();
-        
+
         assertThat(Api.get(path + "/groups").at("/items/0").toString())
                 .endsWith("\"maxUnavailable\":\"50%\",\"minAvailable\":2,\"proposed\":true}");
 
-        assertThat(text(apply(plain))).contains("maxUnavailable 50% -> 1", "minAvailable 2 -> 0", "proposed true -> false");
+        assertThat(text(apply(plain)))
+                .contains("maxUnavailable 50% -> 1", "minAvailable 2 -> 0", "proposed true -> false");
         assertThat(Api.get(path + "/groups").at("/items/0").has("minAvailable")).isFalse();
     }
 
@@ -126,11 +128,12 @@ class RepeatedApplyTest {
     void aFileSetsTheLiveOnlySettingsAndTheInstallerAndTheApprovalOutliveTheirLines() {
         String policy = "policy: {installer: external, approvalRequired: true, slotsMax: 2, ifRestartNeeded: hold}\n";
         assertThat(text(apply(PLAIN + policy)))
-                .contains("Installer: hotfleet -> another tool", "Approval required: no -> yes", "Simultaneous slots: 10000 -> 2");
-
-        assertThat(text(apply(PLAIN)))
                 .contains(
-                        "Simultaneous slots: 2 -> 10000", "stays", "each rollout waits until");
+                        "Installer: hotfleet -> another tool",
+                        "Approval required: no -> yes",
+                        "Simultaneous slots: 10000 -> 2");
+
+        assertThat(text(apply(PLAIN))).contains("Simultaneous slots: 2 -> 10000", "stays", "each rollout waits until");
         assertThat(Api.get(path + "/policy").path("installer").asText()).isEqualTo("external");
     }
 

@@ -55,9 +55,15 @@ class FleetEditTest {
         assertThat(putPolicy("'pilotRoles': null, 'hotpatchSchedule': null, 'tables': null, 'extraWindows': null, "
                         + rings.formatted(", 'pilot': null")))
                 .isEqualTo(all);
-assertThat(all).as("a ring with a new name inherits nothing").doesNotContain("perRole");
-assertThat(Api.put("fleets/" + fleet + "/policy?reset=pilotRoles&reset=hotpatchSchedule&reset=tables&reset=extraWindows&reset=rings", ("{" + rings.formatted("") + "}").replace('\'', '"')).ok().toString())
-.contains("rest").doesNotContain("pilot", "hotpatchSchedule", "tables", "extraWindows");
+        assertThat(all).as("a ring with a new name inherits nothing").doesNotContain("perRole");
+        assertThat(Api.put(
+                                "fleets/" + fleet
+                                        + "/policy?reset=pilotRoles&reset=hotpatchSchedule&reset=tables&reset=extraWindows&reset=rings",
+                                ("{" + rings.formatted("") + "}").replace('\'', '"'))
+                        .ok()
+                        .toString())
+                .contains("rest")
+                .doesNotContain("pilot", "hotpatchSchedule", "tables", "extraWindows");
     }
 
     @Test
