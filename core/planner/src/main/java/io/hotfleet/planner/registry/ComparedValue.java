@@ -34,9 +34,10 @@ record ComparedValue(
     }
 
     boolean agrees() {
-        return stated instanceof MaintenanceWindow one && live instanceof MaintenanceWindow other && one.name() != null
-                ? one.name().equals(other.name())
-                : Objects.equals(stated, live);
+        if (stated instanceof MaintenanceWindow one && live instanceof MaintenanceWindow other && one.name() != null) {
+            return one.name().equals(other.name());
+        }
+        return Objects.equals(stated, live);
     }
 
     /// Such as `Ring (app-1): test (the files: prod)`.

@@ -21,6 +21,7 @@ import io.hotfleet.planner.unit.Unit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -85,7 +86,7 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                 .toList();
         List<Message> lost = new ArrayList<>();
         for (MachineGroup group : losing.subList(0, Math.min(losing.size(), GROUPS_MAX))) {
-            List<String> left = Stream.ofNullable(after.roster().groups.get(group.name()))
+            List<String> left = Optional.ofNullable(after.roster().groups.get(group.name())).stream()
                     .flatMap(now -> now.machines().stream())
                     .filter(name -> after.topology().find(name).isPresent())
                     .toList();

@@ -114,7 +114,8 @@ record ChangingFacts(Simulation simulation, World world, Dice dice) {
         }
         boolean busy = hasCommand(machine);
         machine.cluster = other.cluster;
-        machine.window = other.window;
+        // A node that leaves takes its cluster's window along, unless the file states another.
+        machine.window = other.cluster == null && other.window == null ? window : other.window;
         boolean moved = new Declarations(simulation, dice).applyWorld();
         world.log("move", machine, "to", machine.unit(), moved ? "" : "is refused");
         Violation.check(!moved || !busy, "a machine with an open command keeps its cluster", machine);
