@@ -37,6 +37,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -91,17 +92,31 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
         }
         FleetApplier applier = of(files, request, caller, data, now);
         List<String> kept = applier.keptDespitePowerState(registry);
-        if (kept.isEmpty()) {
-            return applier;
+        List<Source> sources = kept.isEmpty()
+                ? request.files()
+                : request.files().stream().map(file -> file.with(kept)).toList();
+        Function<OmittedFacts, Fleet> readAgain =
+                how -> FleetFiles.reading(() -> FleetReader.forLiveFleet(sources, data, live, request.prune(), how));
+        Fleet read = kept.isEmpty() ? files : readAgain.apply(omitted);
+        if (omitted == OmittedFacts.PASS
+                && !read.provenance().stated().fleetFile()
+                && registry.find(applier.id()).isPresent()) {
+            read = withOnlyStatedFacts(read, readAgain.apply(OmittedFacts.UNKNOWN), registry.machines(applier.id()));
         }
-        List<Source> sources =
-                request.files().stream().map(file -> file.with(kept)).toList();
-        return of(
-                FleetFiles.reading(() -> FleetReader.forLiveFleet(sources, data, live, true, omitted)),
-                request,
-                caller,
-                data,
-                now);
+        return of(read, request, caller, data, now);
+    }
+
+    /// What a table omits is assumed only for a new simulated machine. A registered one keeps what it has.
+    private static Fleet withOnlyStatedFacts(Fleet assumed, Fleet stated, Collection<String> registered) {
+        Set<String> names = Set.copyOf(registered);
+        Map<String, Machine> asStated = stated.machines().stream()
+                .filter(machine -> names.contains(machine.name()))
+                .collect(Collectors.toMap(Machine::name, machine -> machine));
+        return assumed.with(
+                assumed.machines().stream()
+                        .map(machine -> asStated.getOrDefault(machine.name(), machine))
+                        .toList(),
+                List.of());
     }
 
     /// The choices with which a machine of the fleet is not pruned for being switched off. They do not affect rows
