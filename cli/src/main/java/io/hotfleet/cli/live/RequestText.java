@@ -47,6 +47,10 @@ final class RequestText {
                         "These guests go down with %s: %s".formatted(one.machine(), String.join(", ", one.guests())));
             }
         }
+        if (request.restartedAgain() != null) {
+            Terminal.line("A request that is still running has already restarted these, and they would restart again: "
+                    + String.join(", ", request.restartedAgain()));
+        }
         if (request.others() > 0) {
             Terminal.line("");
             Terminal.line("The undo also restarts %s later, in the maintenance window: %s%s"

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param restarts the number of steps that restart a machine
 /// @param others of an undo: how many further machines have the hotpatch, and restart in their windows to remove it
 /// @param otherNames the first 20 of those
+/// @param restartedAgain of a preview: up to 20 machines that a request which is still running has already restarted
 public record RequestView(
         String id,
         @Schema(implementation = RequestAction.class) String action,
@@ -41,7 +42,8 @@ public record RequestView(
         List<RequestedMachine> machines,
         int others,
         List<String> otherNames,
-        boolean passFreeze) {
+        boolean passFreeze,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> restartedAgain) {
 
     /// @param code why it waits or gets nothing; null if nothing but its turn is in its way
     /// @param reason the same in English

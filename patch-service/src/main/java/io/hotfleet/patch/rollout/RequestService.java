@@ -116,6 +116,7 @@ class RequestService {
     private static RequestView view(LiveContext in, MachineRequest request, List<String> others) {
         List<Part> parts = request.parts();
         Map<String, String> patchGroups = TableFindings.of(in.policy().tables()).groupByMachine();
+        List<String> again = request.id().isEmpty() ? new MachineRequests(in).restartedAgain(request) : List.of();
         return new RequestView(
                 request.id(),
                 request.scope().action().name(),
@@ -137,7 +138,8 @@ class RequestService {
                         .toList(),
                 others.size(),
                 others.stream().limit(NAMES_MAX).toList(),
-                request.scope().passFreeze());
+                request.scope().passFreeze(),
+                again.isEmpty() ? null : again.stream().limit(NAMES_MAX).toList());
     }
 
     private static RequestView.RequestedMachine view(LiveContext in, Part part, @Nullable String patchGroup) {

@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -157,6 +158,35 @@ public record MachineRequests(LiveContext in) {
 
     public MachineRequest find(String id) {
         return current(stored(id));
+    }
+
+    /// The machines of a preview that an earlier request to restart, which is still running, has already restarted.
+    public List<String> restartedAgain(MachineRequest preview) {
+        if (preview.scope().action() != RequestAction.RESTART) {
+            return List.of();
+        }
+        List<Integer> requested = in.state().requested();
+        WorkingSet units = load(requested.stream());
+        Set<String> running = new TreeSet<>();
+        for (int machine : requested) {
+            Marks marks = units.ofMachine(machine).node(machine).marks();
+            if (RequestEndings.recorded(marks, RequestAction.RESTART) instanceof OpenRequest.Granted open) {
+                running.add(open.id());
+            }
+        }
+        Set<String> restarted = running.stream()
+                .flatMap(id -> in.state().requests().find(id).stream())
+                .map(this::current)
+                .filter(earlier ->
+                        earlier.parts().stream().anyMatch(part -> part.state().isOpen()))
+                .flatMap(earlier -> earlier.parts().stream())
+                .filter(part -> part.state() == RequestState.DONE || part.state() == RequestState.RUNNING)
+                .map(Part::machine)
+                .collect(Collectors.toSet());
+        return preview.parts().stream()
+                .map(Part::machine)
+                .filter(restarted::contains)
+                .toList();
     }
 
     /// An undo restarts every machine that has the hotpatch, which somebody who names only some may not expect.

@@ -20,10 +20,10 @@ public record TurnOrder(Dependencies dependencies, Lateness lateness) {
     }
 
     /// A unit that is at work, or has given a command back for trouble of its own, comes before nobody.
-    boolean comesFirst(UnitSnapshot one, UnitSnapshot other, long minute) {
-        return one.state().open() == null
-                && (one.state().deferrals() == 0 || owesRestart(one))
-                && compare(one, other, minute) < 0;
+    boolean comesFirst(UnitSnapshot unit, UnitSnapshot rival, long minute) {
+        return unit.state().open() == null
+                && (unit.state().deferrals() == 0 || owesRestart(unit))
+                && compare(unit, rival, minute) < 0;
     }
 
     private int compare(UnitSnapshot one, UnitSnapshot other, long minute) {

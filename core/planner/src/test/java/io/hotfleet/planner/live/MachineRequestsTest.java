@@ -75,6 +75,24 @@ class MachineRequestsTest extends FleetStory {
     }
 
     @Test
+    void aPreviewNamesTheNodesThatARunningRequestHasRestarted() {
+        create();
+        cluster("c", 3);
+        fleet.hold(new FleetHold("others", null, null, null, "trial", now, null).except("c-2"));
+        assertThat(restartedAgain("c")).isEmpty();
+
+        submit("r", RESTART, "c");
+        assertThat(work()).containsExactly("c-2 null restart");
+
+        assertThat(restartedAgain("c")).containsExactly("c-2");
+        assertThat(restartedAgain("c-1")).isEmpty();
+    }
+
+    private List<String> restartedAgain(String target) {
+        return requests().restartedAgain(requests().preview("", new Scope(RESTART, List.of(target), null), 60, REMARK));
+    }
+
+    @Test
     void aCancelledUpdateStopsAtTheRenewalOfItsSlot() {
         create();
         servers("web", 1);
