@@ -78,6 +78,7 @@ class OneDifferenceTest {
     LiveFleets fleets;
 
     private final Map<String, String> lines = new TreeMap<>();
+    private final Set<String> setByTables = new TreeSet<>();
     private final List<String> story = new ArrayList<>();
     private FilesOverRest fleet;
     private Random random;
@@ -160,8 +161,12 @@ class OneDifferenceTest {
                 yield files(file(), key);
             }
             case 2 -> files(file());
-            case 3 ->
-                files("name,window\n%s,%s 20:00-23:00 UTC\n".formatted(server, day), "MACHINE " + server + " window");
+            case 3 -> {
+                setByTables.add("MACHINE " + server + " window");
+                yield files(
+                        "name,product,window\n%s,windows-server-2025,%s 20:00-23:00 UTC\n".formatted(server, day),
+                        "MACHINE " + server + " window");
+            }
             case 4 ->
                 files(
                         "name,product,window\nnew-%d,windows-server-2025,%s 20:00-23:00 UTC\n".formatted(number, day),
@@ -207,9 +212,16 @@ class OneDifferenceTest {
     }
 
     private Step files(String text, String... stated) {
+        boolean isTable = text.startsWith("name");
+        Set<String> keys = new TreeSet<>(List.of(stated));
+        // A table is no edit, so the file's line for the same value takes effect again.
+        if (!isTable) {
+            keys.addAll(setByTables);
+            setByTables.clear();
+        }
         return new Step(
-                text.startsWith("name") ? text : "the file with " + lines,
-                Set.of(stated),
+                isTable ? text : "the file with " + lines,
+                keys,
                 () -> written(fleet.run(true, false, text).changes()),
                 () -> fleet.run(false, false, text));
     }

@@ -98,16 +98,16 @@ class PolicyRoundTripTest {
     }
 
     @Test
-    void ringKeepsOmittedFieldsWhenARequestRenamesItOrAddsAnother() throws IOException {
+    void ringKeepsOmittedFieldsByItsNameAndNotByItsPlace() throws IOException {
         Policy policy = JSON.readValue(PILOTS, Policy.class);
         ObjectNode renaming = withOmissions(policy);
-        renaming.withObject("/rings/1").put("name", "second").remove("sharePercent");
+        renaming.withObject("/rings/1").put("name", "second");
         ObjectNode adding = withOmissions(policy);
         adding.withArray("rings").insertObject(2).put("name", "third").put("sharePercent", 50);
 
         assertThat(stated(renaming).appliedTo(policy, List.of()).rings().get(1))
                 .extracting(Policy.Ring::name, Policy.Ring::sharePercent, Policy.Ring::pilot)
-                .containsExactly("second", 20.0, false);
+                .containsExactly("second", 20.0, null);
         assertThat(stated(adding).appliedTo(policy, List.of()).rings())
                 .map(Policy.Ring::pilot)
                 .containsExactly(null, false, null, null);

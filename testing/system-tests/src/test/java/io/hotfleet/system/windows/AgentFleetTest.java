@@ -136,7 +136,11 @@ class AgentFleetTest {
                 .succeeded();
         Files.writeString(
                 scripts.resolve("onboarding.ps1"),
-                call("POST", "licensing", "fabrikam/onboarding-scripts", "{\"usesMax\": " + SERVERS + "}"));
+                call(
+                        "POST",
+                        "licensing",
+                        "fabrikam/onboarding-scripts",
+                        "{\"membersOnly\": false, \"usesMax\": " + SERVERS + "}"));
         for (Server server : servers) {
             String options = server.healthScript("exit 0") + (server.equals(servers.getFirst()) ? " -ReportOnly" : "");
             TRUSTING.run(server.folder(), """

@@ -91,7 +91,11 @@ final class WindowsFleet implements AfterEachCallback {
 
     /// Lists the nodes of a cluster as plain servers in a table, in a paused fleet. They lack the baseline.
     void enterByTable(String... machines) throws IOException {
-        create(BASELINE, "{}", machines);
+        // Without pilots, whose soak would have to pass in real time.
+        create(
+                BASELINE,
+                "{\"rings\": [{\"name\": \"all\", \"sharePercent\": 100}], \"clusterSoakMinutes\": 0}",
+                machines);
         patch("POST", "/pause", "{}");
         Path table = Files.writeString(
                 Files.createDirectories(shell.machines()).resolve("servers.csv"),
