@@ -13,6 +13,7 @@ components: [../components/images]
 labels:
   - pairs:
       app.kubernetes.io/part-of: hotfleet
+      app.kubernetes.io/version: 0.9.0
 configMapGenerator:
   - name: hotfleet
     envs: [hotfleet.env]

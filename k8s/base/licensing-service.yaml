@@ -6,8 +6,8 @@ spec:
   selector:
     matchLabels: {app: licensing-service}
   strategy:
-    # Stop an old pod only after its replacement is ready.
-    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+    # The pods of 0.8.0 do not notice that a newer release has migrated their database, so they must stop first.
+    type: Recreate
   template:
     metadata:
       labels: {app: licensing-service, app.kubernetes.io/part-of: hotfleet}
@@ -35,7 +35,7 @@ spec:
           startupProbe:
             httpGet: {path: /q/health/started, port: http}
             periodSeconds: 1
-            failureThreshold: 120
+            failureThreshold: 600
           readinessProbe:
             httpGet: {path: /q/health/ready, port: http}
             periodSeconds: 2
@@ -80,5 +80,7 @@ metadata:
 spec:
   # Unlike minAvailable, this also lets a node be drained when there is only one replica.
   maxUnavailable: 1
+  # Otherwise an outage of the database would block every drain.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app: licensing-service}

@@ -38,7 +38,7 @@ spec:
           startupProbe:
             httpGet: {path: /q/health/started, port: http}
             periodSeconds: 1
-            failureThreshold: 120
+            failureThreshold: 600
           readinessProbe:
             httpGet: {path: /q/health/ready, port: http}
             periodSeconds: 2
@@ -100,5 +100,7 @@ metadata:
 spec:
   # Unlike minAvailable, this also lets a node be drained when there is only one replica.
   maxUnavailable: 1
+  # Otherwise an outage of the database would block every drain.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app: node-simulator}

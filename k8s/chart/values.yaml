@@ -11,7 +11,7 @@ image:
   # Names of Secrets.
   pullSecrets: []
 
-# Set this for images built with `./hotfleet images --native`. It lowers the services' memory and shortens their probes.
+# Set this for images built with `./hotfleet images --native`. It lowers the services' memory and probes them more often.
 native: false
 
 # Environment variables of all three services, such as HOTFLEET_HISTORY_KEEP (docs/settings).
@@ -131,7 +131,13 @@ database:
   external:
     host: ""
     port: 5432
+    # The name of a Secret whose key ca.crt has the authority of the server's certificate.
+    caSecret: ""
+    # disable, prefer, require, verify-ca or verify-full. Default: verify-full with a caSecret, and otherwise prefer.
+    sslMode: ""
   cloudnativepg:
+    # The network policies admit the operator from there.
+    operatorNamespace: cnpg-system
     # Any fields of the Cluster's spec, such as imageName.
     spec:
       instances: 3
@@ -191,3 +197,5 @@ networkPolicy:
 spread: false
 nodeSelector: {}
 tolerations: []
+affinity: {}
+priorityClassName: ""

@@ -37,7 +37,7 @@ spec:
             periodSeconds: 1
             timeoutSeconds: 5
             # The console starts slowly, because it has no ahead-of-time cache.
-            failureThreshold: 300
+            failureThreshold: 600
           readinessProbe:
             httpGet: {path: /q/health/ready, port: http}
             periodSeconds: 2
@@ -77,6 +77,8 @@ metadata:
 spec:
   # Unlike minAvailable, this also lets a node be drained when there is only one replica.
   maxUnavailable: 1
+  # Otherwise an outage of the database would block every drain.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app: console}
 ---

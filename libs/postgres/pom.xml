@@ -45,6 +45,17 @@
       <artifactId>rest-conventions</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>service-fixtures</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>

@@ -4,6 +4,7 @@ name: {{ index . 1 }}
 namespace: {{ (index . 0).Release.Namespace | quote }}
 labels:
   app.kubernetes.io/part-of: hotfleet
+  app.kubernetes.io/version: {{ (index . 0).Chart.AppVersion | quote }}
 {{- end }}
 
 {{/* The objects of a file that is shared with kustomize, as a JSON array. Takes the root context and the name. */}}
@@ -56,6 +57,25 @@ nodeSelector: {{ toJson . }}
 {{- end }}
 {{- with .Values.tolerations }}
 tolerations: {{ toJson . }}
+{{- end }}
+{{- with .Values.affinity }}
+affinity: {{ toJson . }}
+{{- end }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
+{{- end }}
+
+{{- define "hotfleet.databaseCaVolume" -}}
+{{- if and (eq .Values.database.type "external") .Values.database.external.caSecret }}
+- name: database-ca
+  secret: {secretName: {{ quote .Values.database.external.caSecret }}, items: [{key: ca.crt, path: ca.crt}]}
+{{- end }}
+{{- end }}
+
+{{- define "hotfleet.databaseCaMount" -}}
+{{- if and (eq .Values.database.type "external") .Values.database.external.caSecret }}
+- {name: database-ca, mountPath: /database-ca, readOnly: true}
 {{- end }}
 {{- end }}
 

@@ -13,6 +13,17 @@
 {{- if eq $database.type "external" }}
 {{- $_ := set $settings "HOTFLEET_DB_HOST" (required "database.external.host must name your PostgreSQL server" $database.external.host) }}
 {{- $_ := set $settings "HOTFLEET_DB_PORT" (toString $database.external.port) }}
+{{- $verifies := not (empty $database.external.caSecret) }}
+{{- $mode := $database.external.sslMode | default (ternary "verify-full" "prefer" $verifies) }}
+{{- if ne (hasPrefix "verify-" $mode) $verifies }}
+{{- fail "database.external.caSecret and the sslMode verify-full or verify-ca need each other" }}
+{{- end }}
+{{- $_ := set $settings "HOTFLEET_DB_SSL_MODE" $mode }}
+{{- if $verifies }}
+{{- $_ := set $settings "HOTFLEET_DB_SSL_ROOT_CERT" "/database-ca/ca.crt" }}
+{{- end }}
+{{- else if eq $database.type "included" }}
+{{- $_ := set $settings "HOTFLEET_DB_SSL_MODE" "disable" }}
 {{- else if eq $database.type "cloudnativepg" }}
 {{- $_ := set $settings "HOTFLEET_DB_HOST" "postgres-rw" }}
 {{- if $database.cloudnativepg.recovery.from }}

@@ -6,6 +6,8 @@ metadata:
   {{- include "hotfleet.metadata" (list $ $name) | nindent 2 }}
 spec:
   maxUnavailable: 1
+  # Otherwise an outage of the database would block every drain.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app: {{ $name }}}
 {{- if dig "autoscaling" "enabled" false $values }}

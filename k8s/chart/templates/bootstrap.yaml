@@ -21,7 +21,9 @@ spec:
       {{- include "hotfleet.containerSecurity" $ | nindent 6 }}
       volumeMounts:
         - {name: tmp, mountPath: /tmp}
+        {{- include "hotfleet.databaseCaMount" $ | indent 8 }}
   volumes:
+    {{- include "hotfleet.databaseCaVolume" $ | indent 4 }}
     - name: tmp
       emptyDir: {sizeLimit: 16Mi}
 {{- end }}

@@ -52,7 +52,7 @@ spec:
             httpGet: {path: /q/health/started, port: http}
             periodSeconds: 1
             timeoutSeconds: 5
-            failureThreshold: 300
+            failureThreshold: 600
           readinessProbe:
             httpGet: {path: /q/health/ready, port: http}
             periodSeconds: 2

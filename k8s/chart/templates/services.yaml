@@ -25,7 +25,12 @@ spec:
   podManagementPolicy: Parallel
   {{- else }}
   strategy:
+    {{- /* The pods of 0.8.0, which had no version label, do not notice that their database has been migrated. */}}
+    {{- if dig "metadata" "labels" "app.kubernetes.io/version" "" (lookup "apps/v1" "Deployment" $.Release.Namespace .name) }}
     rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+    {{- else }}
+    type: Recreate
+    {{- end }}
   {{- end }}
   template:
     metadata:
@@ -87,13 +92,22 @@ spec:
             - {name: HOTFLEET_LICENSING_ONBOARDING_PATCH_URL, value: {{ print "https://" . | quote }}}
             {{- end }}
             {{- end }}
+            {{- if and (eq .name "licensing-service") (hasKey $.Values.settings "HOTFLEET_DIRECTORY_URLS") }}
+            {{- /* Otherwise all users share the console's address, and its limit on wrong passwords. */}}
+            {{- $own := toJson .values.env }}
+            {{- range list "QUARKUS_HTTP_PROXY_PROXY_ADDRESS_FORWARDING" "QUARKUS_HTTP_PROXY_ALLOW_X_FORWARDED" }}
+            {{- if not (contains . $own) }}
+            - {name: {{ . }}, value: "true"}
+            {{- end }}
+            {{- end }}
+            {{- end }}
             {{- with concat (include "hotfleet.proxyEnv" $ | fromJsonArray) (default (list) $messages.env) .values.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
           startupProbe:
             httpGet: {path: /q/health/started, port: http}
             periodSeconds: 1
-            failureThreshold: {{ ternary 40 120 $.Values.native }}
+            failureThreshold: 600
           readinessProbe:
             httpGet: {path: /q/health/ready, port: http}
             periodSeconds: {{ ternary 1 2 $.Values.native }}
@@ -121,6 +135,7 @@ spec:
             {{- if $.Values.ingress.issuer }}
             - {name: issuer, mountPath: /issuer, readOnly: true}
             {{- end }}
+            {{- include "hotfleet.databaseCaMount" $ | indent 12 }}
             {{- with .values.volumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -132,6 +147,7 @@ spec:
         - name: issuer
           configMap: {name: hotfleet-issuer}
         {{- end }}
+        {{- include "hotfleet.databaseCaVolume" $ | indent 8 }}
         - name: tmp
           emptyDir: {sizeLimit: {{ .tmp }}}
         - name: access

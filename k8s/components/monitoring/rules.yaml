@@ -47,6 +47,20 @@ spec:
           annotations:
             summary: "No instance of patch-service is scheduling the live fleets"
             description: "No commands are issued, and no rollout is stopped. GET /api/v1/leader shows whether there is a leader; its log shows a round that hangs."
+        - alert: HotfleetFleetNotScheduled
+          expr: max(hotfleet_patch_unscheduled_fleets) > 0
+          for: 0m
+          labels: {severity: critical}
+          annotations:
+            summary: "{{ $value }} real fleets have had no successful round for five minutes"
+            description: "They get no commands, and a bad update is not stopped. The log of patch-service names the fleets and the cause."
+        - alert: HotfleetTaskFailing
+          expr: sum by (job) (increase(hotfleet_task_failures_total[15m])) > 0
+          for: 1h
+          labels: {severity: warning}
+          annotations:
+            summary: "A background task of {{ $labels.job }} has kept failing for an hour"
+            description: "The service's log names the task and the cause of its first failure."
         - alert: HotfleetRoundsSlow
           expr: sum(rate(hotfleet_patch_round_seconds_sum[5m])) / sum(rate(hotfleet_patch_round_seconds_count[5m])) > 5
           for: 10m

@@ -12,12 +12,6 @@ patches:
           requests: {cpu: 200m, memory: 320Mi}
           limits: {memory: 512Mi}
       - op: replace
-        path: /spec/template/spec/containers/0/startupProbe
-        value:
-          httpGet: {path: /q/health/started, port: http}
-          periodSeconds: 1
-          failureThreshold: 40
-      - op: replace
         path: /spec/template/spec/containers/0/readinessProbe
         value:
           httpGet: {path: /q/health/ready, port: http}

@@ -13,3 +13,8 @@ configMapGenerator:
       - HOTFLEET_FLEET_EXCHANGE_PAUSE_MAX=4s
       # These pods run for minutes and share processors with the nodes, so the optimising compiler would not pay off.
       - JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1
+patches:
+  # One release replaces itself here, so the pods need not stop first.
+  - target: {kind: Deployment}
+    patch: |-
+      - {op: replace, path: /spec/strategy, value: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}}

@@ -21,7 +21,7 @@ patches:
   - target: {group: postgresql.cnpg.io|monitoring.coreos.com}
     patch: |-
       {$patch: delete, apiVersion: v1, kind: Any, metadata: {name: any}}
-  # All six replicas start at once, and may share two processors.
-  - target: {kind: Deployment|StatefulSet}
+  # One release replaces itself here, so the pods need not stop first.
+  - target: {kind: Deployment}
     patch: |-
-      - {op: replace, path: /spec/template/spec/containers/0/startupProbe/failureThreshold, value: 400}
+      - {op: replace, path: /spec/strategy, value: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}}

@@ -22,6 +22,24 @@ tests:
       - {eval_time: 17m, expr: &firing 'count by (alertname) (ALERTS{alertstate="firing"})', exp_samples: []}
       - {eval_time: 21m, expr: *firing, exp_samples: [{labels: '{alertname="HotfleetRoundsStopped"}', value: 1}]}
 
+  - name: one instance finds a fleet without rounds, which then recovers
+    interval: 1m
+    input_series:
+      - {series: 'hotfleet_patch_unscheduled_fleets{pod="a"}', values: 0x20}
+      - {series: 'hotfleet_patch_unscheduled_fleets{pod="b"}', values: 0x4 1x9 0x5}
+    promql_expr_test:
+      - {eval_time: 4m, expr: *firing, exp_samples: []}
+      - {eval_time: 6m, expr: *firing, exp_samples: [{labels: '{alertname="HotfleetFleetNotScheduled"}', value: 1}]}
+      - {eval_time: 18m, expr: *firing, exp_samples: []}
+
+  - name: a task fails briefly, and later for good
+    interval: 1m
+    input_series:
+      - {series: 'hotfleet_task_failures_total{job="patch-service"}', values: 0+1x10 10x89 10+1x90}
+    promql_expr_test:
+      - {eval_time: 90m, expr: *firing, exp_samples: []}
+      - {eval_time: 170m, expr: *firing, exp_samples: [{labels: '{alertname="HotfleetTaskFailing"}', value: 1}]}
+
   - name: rounds take ten seconds, and then recover
     interval: 1m
     input_series:

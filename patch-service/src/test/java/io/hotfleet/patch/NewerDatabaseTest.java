@@ -7,6 +7,7 @@ import io.hotfleet.postgres.Statements;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,20 @@ class NewerDatabaseTest {
     @AfterEach
     void undo() {
         sql.query("delete from flyway_schema_history where version = '9999'");
+    }
+
+    @Test
+    void everyStartClaimsTheDatabaseForThisRelease() {
+        String own = ConfigProvider.getConfig().getValue("quarkus.application.version", String.class);
+        sql.query("update database_release set release = '0.1.0'");
+
+        assertThat(flyway.migrate().success).isTrue();
+
+        assertThat(sql.query("select release from database_release")
+                        .iterator()
+                        .next()
+                        .getString(0))
+                .isEqualTo(own);
     }
 
     @Test

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.cli.connection.Connection;
+import io.hotfleet.cli.doctor.SchedulingCheck;
 import io.hotfleet.cli.vendor.LocalVendorData;
 import io.hotfleet.stack.Home;
+import io.hotfleet.stack.Service;
 import io.hotfleet.stack.server.FreeSpace;
 import io.hotfleet.stack.supervisor.StackStatus;
 import io.hotfleet.stack.supervisor.SupervisorClient;
@@ -23,7 +26,7 @@ import picocli.CommandLine.Option;
         description = "Show the address, process, health and memory of each part of the local stack.",
         footer = {
             "",
-            "Exits with 0 if everything is ready, and with 1 otherwise, or if the disk is full or a backup, the certificate or the settings need attention."
+            "Exits with 0 if everything is ready, and with 1 otherwise, or if a fleet is not scheduled, the disk is full, or a backup, the certificate or the settings need attention."
         })
 final class StatusCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print JSON")
@@ -45,18 +48,31 @@ final class StatusCommand implements Callable<Integer> {
         if (status.get().healthy()) {
             LocalVendorData.warnIfOutOfDate();
         }
+        Optional<String> unscheduled = status.get().healthy() ? unscheduled() : Optional.empty();
         if (json) {
             JsonMapper mapper = JsonMapper.builder()
                     .enable(SerializationFeature.INDENT_OUTPUT)
                     .build();
             ObjectNode shown = mapper.valueToTree(status.get());
             shown.put("diskFull", space.isFull());
+            shown.put("fleetsUnscheduled", unscheduled.isPresent());
             System.out.println(mapper.writeValueAsString(shown));
         } else {
             print(status.get());
         }
         status.get().problems().forEach(Messages::print);
-        return status.get().healthy() && status.get().problems().isEmpty() && !space.isFull() ? 0 : 1;
+        unscheduled.ifPresent(trouble -> Messages.print(trouble + "; see the log of patch-service"));
+        boolean needsAttention = !status.get().problems().isEmpty() || space.isFull() || unscheduled.isPresent();
+        return status.get().healthy() && !needsAttention ? 0 : 1;
+    }
+
+    private static Optional<String> unscheduled() {
+        if (!Connection.isReady(Home.current(), Service.PATCH)) {
+            return Optional.empty();
+        }
+        try (Connection local = Connection.local(Home.current())) {
+            return new SchedulingCheck(local.api(Service.PATCH)).trouble();
+        }
     }
 
     private static void print(StackStatus status) {

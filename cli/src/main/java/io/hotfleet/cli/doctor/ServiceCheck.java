@@ -53,6 +53,7 @@ record ServiceCheck(Connection connection, ClockCheck clock) {
             findings.add(TicketCheck.withoutPatchService(""));
             return findings;
         }
+        findings.add(new SchedulingCheck(connection.api(Service.PATCH)).run());
         findings.addAll(new TicketCheck(connection.api(Service.PATCH)).run());
         findings.addAll(new OtherUpdatesCheck(connection.api(Service.PATCH), this::releases).run());
         if (withCatalogue) {

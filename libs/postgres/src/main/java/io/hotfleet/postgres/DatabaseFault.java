@@ -11,6 +11,7 @@ import java.nio.channels.ClosedChannelException;
 import java.sql.SQLException;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 
 /// What a failure says about the database, told from the SQLSTATE at the bottom of its causes.
 public enum DatabaseFault {
@@ -72,6 +73,8 @@ public enum DatabaseFault {
         return switch (e) {
             case SocketException _, UnknownHostException _, ClosedConnectionException _, ClosedChannelException _ ->
                 UNREACHABLE;
+            // its certificate has expired or has been replaced
+            case SSLException _ -> UNREACHABLE;
             // the database said nothing for too long, or the service is about to end
             case TimeoutException _, InterruptedException _ -> UNREACHABLE;
             // the pool's words where it has no connection to give

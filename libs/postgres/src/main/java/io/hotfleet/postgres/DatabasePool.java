@@ -47,15 +47,14 @@ final class DatabasePool implements PgPoolCreator {
         PgConnectOptions server = input.pgConnectOptionsList().getFirst();
         server.setTcpKeepAlive(true).setPreparedStatementCacheSqlLimit(PREPARED_CHARACTERS_MAX);
         SESSION.forEach(server::addProperty);
-        ServerWatch watch = new ServerWatch(() -> primary.find(input.vertx(), server)
-                .map(found -> new PgConnectOptions(found).addProperty("application_name", ServerWatch.APPLICATION))
-                .compose(found -> PrimaryServer.connect(input.vertx(), found)));
+        ServerWatch watch =
+                new ServerWatch(() -> primary.open(input.vertx(), server, ServerWatch.APPLICATION), primary::verify);
         watches.add(watch);
         watch.start();
         Pool pool = PgBuilder.pool()
                 .withConnectHandler(watch::add)
                 .with(input.poolOptions())
-                .connectingTo(() -> primary.find(input.vertx(), server).map(SqlConnectOptions.class::cast))
+                .connectingTo(() -> primary.findForPool(input.vertx(), server).map(SqlConnectOptions.class::cast))
                 .using(input.vertx())
                 .build();
         pools.add(pool);

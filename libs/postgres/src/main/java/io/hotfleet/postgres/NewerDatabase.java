@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /// Refuses a database that a newer version has migrated, with one message instead of Flyway's advice to repair it.
 ///
 /// It runs only after Flyway's validation has failed at startup, so it refuses nothing that would otherwise start.
-/// Replicas that are already running go on during a rolling upgrade.
+/// [DatabaseRelease] refuses a newer release that has brought no migration.
 @NullMarked
 @Singleton
 class NewerDatabase implements FlywayConfigurationCustomizer {

@@ -26,10 +26,20 @@ public final class PrimaryServer {
     /// Quarkus reads this as the prefix and the `clientName` of the driver's metrics.
     private static final String METRICS_NAME = "postgresql|session";
 
+    private static final String APPLICATION_NAME = "application_name";
+    private static final String POOL = "hotfleet";
+
     private final List<HostAndPort> standbys;
+    private final DatabaseTls tls;
+    private final DatabaseRelease release;
 
     /// @param standbys each as `host` or `host:port`
-    public PrimaryServer(@ConfigProperty(name = "hotfleet.db.standbys") Optional<List<String>> standbys) {
+    PrimaryServer(
+            @ConfigProperty(name = "hotfleet.db.standbys") Optional<List<String>> standbys,
+            DatabaseTls tls,
+            DatabaseRelease release) {
+        this.tls = tls;
+        this.release = release;
         this.standbys =
                 standbys.orElse(List.of()).stream().map(PrimaryServer::address).toList();
     }
@@ -42,11 +52,25 @@ public final class PrimaryServer {
         return address;
     }
 
+    /// Opens a session on the primary, outside the pool.
+    ///
+    /// @param purpose one word that begins with `hotfleet`, by which the session is known in `pg_stat_activity`
+    public Future<PgConnection> open(Vertx vertx, PgConnectOptions options, String purpose) {
+        return find(vertx, options, purpose).compose(server -> connect(vertx, server));
+    }
+
+    Future<PgConnectOptions> findForPool(Vertx vertx, PgConnectOptions options) {
+        return find(vertx, options, POOL);
+    }
+
     /// The same options with the primary's address. All servers are asked at once, so that none waits for a dead one.
     ///
     /// The options stop connecting after seconds, not the driver's minute, because the primary may have moved.
-    public Future<PgConnectOptions> find(Vertx vertx, PgConnectOptions options) {
-        PgConnectOptions named = new PgConnectOptions(options).setConnectTimeout(ANSWER_MS_MAX);
+    private Future<PgConnectOptions> find(Vertx vertx, PgConnectOptions options, String purpose) {
+        PgConnectOptions named = new PgConnectOptions(options)
+                .setConnectTimeout(ANSWER_MS_MAX)
+                .addProperty(APPLICATION_NAME, release.sessionName(purpose));
+        tls.applyTo(named);
         if (standbys.isEmpty()) {
             return Future.succeededFuture(named);
         }
@@ -63,7 +87,7 @@ public final class PrimaryServer {
         return new PgConnectOptions(options).setHost(address.host()).setPort(address.port());
     }
 
-    private static Future<PgConnectOptions> ifPrimary(Vertx vertx, PgConnectOptions server) {
+    private Future<PgConnectOptions> ifPrimary(Vertx vertx, PgConnectOptions server) {
         return connect(vertx, server)
                 .onSuccess(PgConnection::close)
                 .timeout(ANSWER_MS_MAX, TimeUnit.MILLISECONDS)
@@ -71,7 +95,7 @@ public final class PrimaryServer {
     }
 
     /// Opens a session, and fails unless it has reached a primary.
-    public static Future<PgConnection> connect(Vertx vertx, PgConnectOptions server) {
+    private Future<PgConnection> connect(Vertx vertx, PgConnectOptions server) {
         return PgConnection.connect(vertx, new PgConnectOptions(server).setMetricsName(METRICS_NAME))
                 .compose(session ->
                         verify(session).onFailure(_ -> session.close()).map(session));
@@ -79,14 +103,18 @@ public final class PrimaryServer {
 
     /// After a failover, the primary's name can still lead to the former primary for a moment. A session there would
     /// stay read-only for good. One check is enough, because a primary ends its sessions before it becomes a
-    /// standby.
-    static Future<Void> verify(SqlConnection session) {
-        return session.query("select true where not pg_is_in_recovery()")
+    /// standby. A newer release ends them too.
+    Future<Void> verify(SqlConnection session) {
+        return session.query("select pg_is_in_recovery(), " + DatabaseRelease.EXISTS)
                 .execute()
-                .timeout(VERIFY_SECONDS_MAX, TimeUnit.SECONDS)
-                .compose(rows -> rows.size() > 0
-                        ? Future.succeededFuture()
-                        : Future.failedFuture(new ConnectException("The database server is a standby")));
+                .map(rows -> rows.iterator().next())
+                .compose(server -> {
+                    if (server.getBoolean(0)) {
+                        return Future.<Void>failedFuture(new ConnectException("The database server is a standby"));
+                    }
+                    return server.getBoolean(1) ? release.verify(session) : Future.<Void>succeededFuture();
+                })
+                .timeout(VERIFY_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
     private static Future<PgConnectOptions> none(List<Future<PgConnectOptions>> asked) {

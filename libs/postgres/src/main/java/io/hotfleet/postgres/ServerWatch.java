@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +31,15 @@ final class ServerWatch {
     private static final long SILENCE_SECONDS_MAX = 10;
 
     private final Supplier<Future<? extends SqlConnection>> connect;
+    private final Function<SqlConnection, Future<Void>> verify;
     private final Set<ChannelHandlerContext> pooled = ConcurrentHashMap.newKeySet();
     private final Periodic checks = new Periodic("database-watch", EVERY);
     private @Nullable SqlConnection session;
 
     /// @param connect opens a session on the server that the pool would connect to
-    ServerWatch(Supplier<Future<? extends SqlConnection>> connect) {
+    /// @param verify fails for a connection that the pool must not use
+    ServerWatch(Supplier<Future<? extends SqlConnection>> connect, Function<SqlConnection, Future<Void>> verify) {
+        this.verify = verify;
         this.connect = connect;
     }
 
@@ -55,7 +59,7 @@ final class ServerWatch {
         ChannelHandlerContext socket = socket(connection);
         pooled.add(socket);
         var _ = socket.channel().closeFuture().addListener(_ -> pooled.remove(socket));
-        PrimaryServer.verify(connection).onSuccess(_ -> connection.close()).onFailure(e -> {
+        verify.apply(connection).onSuccess(_ -> connection.close()).onFailure(e -> {
             Log.warnf("Closing a new database connection: %s", e.getMessage());
             abort(socket);
         });

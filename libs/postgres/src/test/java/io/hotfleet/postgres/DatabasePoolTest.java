@@ -9,6 +9,7 @@ import io.quarkus.runtime.ShutdownEvent;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.SslMode;
 import io.vertx.sqlclient.ClosedConnectionException;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.PoolOptions;
@@ -38,13 +39,15 @@ import org.junit.jupiter.api.io.TempDir;
 class DatabasePoolTest {
     private static final String AWAIT_CHECK = """
             do $$ begin
-              while not exists (select from pg_stat_activity where application_name = '%s' and query = 'select') loop
+              while not exists (select from pg_stat_activity where application_name = '%s 0.9.0' and query = 'select') loop
                 perform pg_sleep(0.1), pg_stat_clear_snapshot();
               end loop;
             end $$""".formatted(ServerWatch.APPLICATION);
 
     private final Vertx vertx = Vertx.vertx();
-    private final DatabasePool creator = new DatabasePool(new PrimaryServer(Optional.empty()));
+    private final PrimaryServer primary = new PrimaryServer(
+            Optional.empty(), new DatabaseTls(SslMode.DISABLE, Optional.empty()), new DatabaseRelease("0.9.0"));
+    private final DatabasePool creator = new DatabasePool(primary);
     private final List<Socket> relayed = new CopyOnWriteArrayList<>();
     private final List<Socket> silent = new CopyOnWriteArrayList<>();
     private ServerSocket relay;
@@ -137,7 +140,7 @@ class DatabasePoolTest {
             PgConnectOptions direct = PgConnectOptions.fromUri("postgresql://postgres@127.0.0.1:" + target);
 
             assertThatThrownBy(this::backend).matches(DatabaseFault::isUnreachable);
-            assertThatThrownBy(() -> await(PrimaryServer.connect(vertx, direct.setDatabase("postgres"))))
+            assertThatThrownBy(() -> await(primary.open(vertx, direct.setDatabase("postgres"), "hotfleet")))
                     .hasMessageContaining("is a standby");
 
             target = postgres.getPort();

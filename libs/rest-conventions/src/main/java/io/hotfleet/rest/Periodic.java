@@ -54,6 +54,7 @@ public final class Periodic {
                 Log.warnf(e, "The background task '%s' failed and will be retried", name);
             }
             failing = true;
+            TaskFailures.add();
             return false;
         }
     }

@@ -1,11 +1,8 @@
 package io.hotfleet.patch.leadership;
 
-import io.hotfleet.postgres.PrimaryServer;
 import io.hotfleet.rest.ServiceThread;
 import io.quarkus.logging.Log;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Tuple;
 import java.time.Duration;
@@ -20,18 +17,16 @@ import java.util.function.Supplier;
 /// A process that hangs, or is cut off, keeps its session; so the server ends one that is silent for a lease's length.
 final class DatabaseElection implements Election {
     private static final String TRY = "select pg_try_advisory_lock(hashtextextended($1, 0))";
+    private static final String END_IF_SILENT = "select set_config('idle_session_timeout', $1, false)";
     private static final String CONFIRM = "select true";
 
-    private final Vertx vertx;
-    private final Supplier<Future<PgConnectOptions>> server;
+    private final Supplier<Future<PgConnection>> server;
     private final String office;
     private final Duration lease;
     private final Duration retry;
     private Session session;
 
-    DatabaseElection(
-            Vertx vertx, Supplier<Future<PgConnectOptions>> server, String office, Duration lease, Duration retry) {
-        this.vertx = vertx;
+    DatabaseElection(Supplier<Future<PgConnection>> server, String office, Duration lease, Duration retry) {
         this.server = server;
         this.office = office;
         this.lease = lease;
@@ -62,6 +57,7 @@ final class DatabaseElection implements Election {
         private final CountDownLatch left = new CountDownLatch(1);
         private volatile PgConnection connection;
         private boolean holds;
+        private boolean failing;
 
         Session(Candidate candidate) {
             this.candidate = candidate;
@@ -83,11 +79,9 @@ final class DatabaseElection implements Election {
         private void round() throws InterruptedException {
             try {
                 if (connection == null) {
-                    PgConnectOptions options = new PgConnectOptions(await(server.get()))
-                            .addProperty("idle_session_timeout", Long.toString(lease.toMillis()))
-                            .addProperty("application_name", "hotfleet-leader");
-                    // A standby grants advisory locks too.
-                    connection = await(PrimaryServer.connect(vertx, options));
+                    // A standby grants advisory locks too, so this is a session on the primary.
+                    connection = await(server.get());
+                    await(connection.preparedQuery(END_IF_SILENT).execute(Tuple.of(Long.toString(lease.toMillis()))));
                 }
                 boolean held = await(connection
                                 .preparedQuery(holds ? CONFIRM : TRY)
@@ -95,6 +89,7 @@ final class DatabaseElection implements Election {
                         .iterator()
                         .next()
                         .getBoolean(0);
+                failing = false;
                 if (held && !holds && left.getCount() > 0) {
                     holds = true;
                     candidate.elected();
@@ -108,7 +103,10 @@ final class DatabaseElection implements Election {
             if (holds) {
                 Log.warn("Giving up leadership because the database session that holds the lock failed", why);
                 candidate.deposed();
+            } else if (!failing && left.getCount() > 0) {
+                Log.warn("This instance cannot take part in the leader election, and keeps trying", why);
             }
+            failing = true;
             holds = false;
             close();
         }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
@@ -54,7 +55,12 @@ public final class Leadership implements Election.Candidate {
         job(name, pause).start(() -> term().stream().anyMatch(work));
     }
 
-    /// The same for a long computation, which gets a platform thread.
+    /// The same for work that is safe on several instances at once, and that each does while `standsIn` is true.
+    public void repeatOrStandIn(String name, Duration pause, BooleanSupplier standsIn, BooleanSupplier work) {
+        job(name, pause).start(() -> (standsIn.getAsBoolean() || term().isPresent()) && work.getAsBoolean());
+    }
+
+    /// Like [#repeat] for a long computation, which gets a platform thread.
     public void repeatBusy(String name, Duration pause, LongConsumer work) {
         job(name, pause).startBusy(() -> {
             try {

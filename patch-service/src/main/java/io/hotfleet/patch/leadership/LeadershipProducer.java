@@ -78,7 +78,8 @@ final class LeadershipProducer {
         PgConnectOptions options = PgConnectOptions.fromUri(config.databaseUrl())
                 .setUser(config.databaseUser())
                 .setPassword(config.databasePassword());
-        return new DatabaseElection(vertx, () -> primary.find(vertx, options), config.name(), leaseDuration(), retry());
+        return new DatabaseElection(
+                () -> primary.open(vertx, options, "hotfleet-leader"), config.name(), leaseDuration(), retry());
     }
 
     private Duration leaseDuration() {

@@ -19,6 +19,7 @@ import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.TaskFailures;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -133,6 +134,7 @@ public final class CensusJob {
         } catch (TermEnded e) {
             Log.debugf(e, "The census of fleet %s was discarded", id);
         } catch (RuntimeException e) {
+            TaskFailures.add();
             if (failing.add(id)) {
                 Log.warnf(e, "The census of fleet %s failed and will be retried", id);
             }

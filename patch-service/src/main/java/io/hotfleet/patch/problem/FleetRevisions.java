@@ -29,6 +29,7 @@ public final class FleetRevisions {
             select f.id, l.real_ms, l.fleet_ms, l.factor,
               concat_ws(' ', f.fleet, f.changes, f.version,
                 (select version from catalogue_version),
+                (select clock from unscheduled_fleet where fleet = f.fleet and clock = f.clock),
                 (select sum(reports) from report_tally where fleet = f.fleet),
                 (select count(*) from unknown_release where fleet = f.fleet and not looked_up and noticed >= $2),
                 (select string_agg(t.xmin::text || exists (

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.problem;
 
 import io.hotfleet.patch.leadership.Leadership;
+import io.hotfleet.patch.leadership.UnscheduledFleets;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.proxy.EnvironmentProxy;
@@ -16,8 +17,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/// Tells other monitoring that Hotfleet works: an instance leads, its database responds, and no part of the local stack
-/// has failed to restart. The address often contains a secret, so only its host is logged.
+/// Tells other monitoring that Hotfleet works: an instance leads, its database responds, every real fleet is
+/// scheduled, and no part of the local stack has failed to restart. The address often contains a secret, so only its
+/// host is logged.
 @Singleton
 record OutgoingHeartbeat(MonitoringConfig config, ServerProblems problems, Database database) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -56,7 +58,9 @@ record OutgoingHeartbeat(MonitoringConfig config, ServerProblems problems, Datab
         if (problems.ofSupervisor().stream().anyMatch(problem -> problem.kind() == ProblemKind.SERVICE_DOWN)) {
             return;
         }
-        database.inTransaction(sql -> sql.rows("select 1"));
+        if (!database.byKeys(UnscheduledFleets::all).isEmpty()) {
+            return;
+        }
         String host = request.uri().getHost();
         try {
             HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());

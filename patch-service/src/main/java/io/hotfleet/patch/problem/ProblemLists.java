@@ -7,6 +7,7 @@ import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.leadership.UnscheduledFleets;
 import io.hotfleet.patch.rollout.PostgresLiveState;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.problem.Problem;
@@ -16,6 +17,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.StoredJson;
+import io.hotfleet.postgres.Transaction;
 import io.quarkus.arc.All;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.annotations.RegisterForReflection;
@@ -26,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Gives every reader the same list. The leader stores it with each fleet's census. A small fleet's list can also be
@@ -55,7 +58,9 @@ public final class ProblemLists {
 
     /// The most urgent comes first.
     public List<Problem> current(LiveTransaction in) {
-        if (in.row().machines() > DERIVED_MACHINES_MAX) {
+        // The engine may be the reason why the fleet is not scheduled.
+        if (in.row().machines() > DERIVED_MACHINES_MAX
+                || unscheduled(in.sql(), in.fleet()).isPresent()) {
             return stored(in);
         }
         LiveContext context = PostgresLiveState.context(in, in.known());
@@ -73,6 +78,7 @@ public final class ProblemLists {
     public List<Problem> stored(LiveTransaction in) {
         Stored stored = read(in);
         List<Problem> all = new ArrayList<>(stored.problems());
+        unscheduled(in.sql(), in.fleet()).ifPresent(all::addFirst);
         Instant stale = stored.at().plus(STALE_AFTER);
         if (stale.isBefore(in.real())) {
             all.add(Problem.of(
@@ -86,6 +92,16 @@ public final class ProblemLists {
                                     : in.live().clock().minute(stale)));
         }
         return all;
+    }
+
+    /// It is never stored, because the leader that stores the lists may be what has failed.
+    public static Optional<Problem> unscheduled(Transaction sql, int fleet) {
+        return UnscheduledFleets.since(sql, fleet).map(minute -> Problem.of(
+                        ProblemKind.NOT_SCHEDULED,
+                        "",
+                        ProblemText.CAUSE_NOT_SCHEDULED.of(),
+                        ProblemText.DO_FIND_CAUSE_IN_LOG.of())
+                .from(minute));
     }
 
     /// Adds the problems of all sources to the engine's, and dates those without a start.

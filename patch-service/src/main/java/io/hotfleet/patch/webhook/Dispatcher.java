@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.api.DeliveryState;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.leadership.Leadership;
+import io.hotfleet.patch.leadership.UnscheduledFleets;
 import io.hotfleet.patch.plan.LivePlans;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.Sql;
@@ -79,8 +80,9 @@ public record Dispatcher(
     private static final String FORGET =
             "delete from delivery where ctid = any (array(select ctid from delivery where at < now() - $1 * interval '1 day' limit $2))";
 
-    void start(@Observes StartupEvent event, Leadership leadership) {
-        leadership.repeat("webhooks", IDLE, _ -> dispatch());
+    void start(@Observes StartupEvent event, Leadership leadership, UnscheduledFleets unscheduled) {
+        // The message that a fleet is not scheduled must also leave when there is no leader.
+        leadership.repeatOrStandIn("webhooks", IDLE, () -> !unscheduled.latest().isEmpty(), this::dispatch);
     }
 
     /// One attempt for some of what is due. Returns whether anything was.

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.postgres.Database;
+import io.hotfleet.postgres.PrimaryServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.test.junit.QuarkusTest;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgConnectOptions;
 import jakarta.inject.Inject;
@@ -25,6 +25,9 @@ class FencingTest {
     private static final Duration LEASE = Duration.ofSeconds(5);
     private static final Duration RETRY = Duration.ofMillis(50);
     private static final int LOOKS_MAX = 100_000;
+
+    @Inject
+    PrimaryServer primary;
 
     @Inject
     Database database;
@@ -131,7 +134,7 @@ class FencingTest {
                 .setPassword(text("quarkus.datasource.password"));
         return new Leadership(
                 terms,
-                new DatabaseElection(vertx, () -> Future.succeededFuture(options), office, LEASE, RETRY),
+                new DatabaseElection(() -> primary.open(vertx, options, "hotfleet-leader"), office, LEASE, RETRY),
                 name,
                 new SimpleMeterRegistry());
     }

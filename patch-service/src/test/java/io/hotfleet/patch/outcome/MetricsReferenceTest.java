@@ -39,11 +39,11 @@ class MetricsReferenceTest {
             List.of("patch-service")));
 
     private static final Pattern BUILDER = Pattern.compile(
-            "\\b(Counter|Gauge|Timer)\\s*\\.builder\\(\\s*(?:\"([\\w.]+)\"|([A-Z_]+))\\s*[,)]((?:\"[^\"]*\"|[^;\"])*);");
+            "\\b(?:Function)?(Counter|Gauge|Timer)\\s*\\.builder\\(\\s*(?:\"([\\w.]+)\"|([A-Z_]+))\\s*[,)]((?:\"[^\"]*\"|[^;\"])*);");
     private static final Pattern DESCRIPTION = Pattern.compile("\\.description\\(\\s*\"([^\"]+)\"\\)");
     private static final Pattern TAG = Pattern.compile("\\.tag\\(\\s*\"(\\w+)\"");
     private static final Pattern UNDESCRIBED = Pattern.compile(
-            "\\.(counter|gauge|timer|summary)\\(\\s*\"hotfleet[\\w.]*|(Summary|FunctionCounter|LongTaskTimer|MultiGauge)\\.builder");
+            "\\.(counter|gauge|timer|summary)\\(\\s*\"hotfleet[\\w.]*|(Summary|LongTaskTimer|MultiGauge)\\.builder");
     private static final Pattern METRIC = Pattern.compile("hotfleet_[a-z_]+");
     private static final List<String> HEADER = List.of("Metric", "Type", "Labels", "Description");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.hotfleet.patch.catalog.ImportFailures;
+import io.hotfleet.patch.testing.Api;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.postgres.Database;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +77,22 @@ class OutgoingHeartbeatTest {
                         ProblemKind.BACKUP_FAILED, ProblemKind.CERTIFICATE, ProblemKind.SETTINGS_REJECTED);
 
         Files.writeString(file, "RECOVERY=the gateway does not start");
+        beat();
+        assertThat(beats).hasValue(1);
+    }
+
+    @Test
+    void fleetThatIsNotScheduledStopsTheHeartbeat() {
+        String fleet = "fleets/unscheduled-" + UUID.randomUUID().toString().substring(0, 8);
+        Api.put(fleet, "{}").ok();
+        try {
+            database.inTransaction(sql -> sql.rows(
+                    "insert into unscheduled_fleet select fleet, clock from fleet where 'fleets/' || id = $1", fleet));
+            beat();
+            assertThat(beats).hasValue(0);
+        } finally {
+            Api.call("DELETE", fleet, null);
+        }
         beat();
         assertThat(beats).hasValue(1);
     }

@@ -7,12 +7,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.patch.leadership.UnscheduledFleets;
 import io.hotfleet.patch.map.CensusJob;
 import io.hotfleet.patch.rollout.LiveTest;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.patch.testing.MailServer;
+import io.hotfleet.patch.webhook.message.UnscheduledMessages;
 import io.hotfleet.patch.webhook.message.Watcher;
 import io.hotfleet.planner.state.LiveFleet;
+import io.hotfleet.postgres.Statements;
 import io.hotfleet.report.Format;
 import io.hotfleet.report.plan.PlanReport;
 import io.hotfleet.report.wording.Language;
@@ -30,6 +33,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +54,15 @@ class MessageTest extends LiveTest {
 
     @Inject
     CensusJob census;
+
+    @Inject
+    UnscheduledFleets unscheduled;
+
+    @Inject
+    UnscheduledMessages unscheduledMessages;
+
+    @Inject
+    Statements sql;
 
     @Inject
     ObjectMapper json;
@@ -166,6 +179,57 @@ class MessageTest extends LiveTest {
         assertThat(mail()).contains("Reminder: 1 machine could not begin");
         assertThat(Api.get(fleet.path("/map?brief=true")).get("problems").findValuesAsText("kind"))
                 .contains("LIST_STALE");
+    }
+
+    @Test
+    void fleetWithoutRoundsIsAnnouncedOnceWithoutALeaderAndRecoversByItself() throws Exception {
+        inJanuary("{}").machines(null, List.of("web"));
+        target("ops", OPS).ok();
+        assertThat(mail()).isEmpty();
+
+        clock.move(Duration.ofMinutes(3));
+        lookForUnscheduledFleets();
+        assertThat(problemKinds()).doesNotContain("NOT_SCHEDULED");
+
+        for (int minute = 0; minute < 8; minute++) {
+            clock.move(Duration.ofMinutes(1));
+            lookForUnscheduledFleets();
+            unscheduledMessages.announce();
+            dispatcher.dispatch();
+        }
+        assertThat(problemKinds()).startsWith("NOT_SCHEDULED");
+        assertThat(Api.get("leader").get("unscheduledFleets").asInt()).isPositive();
+        assertThat(MAILS).hasSize(1);
+        assertThat(MAILS.removeFirst().getSubject()).contains("Hotfleet has stopped working on this fleet");
+
+        for (int minute = 0; minute < 2; minute++) {
+            watcher.watch();
+            clock.move(Duration.ofMinutes(1));
+            dispatcher.dispatch();
+        }
+        assertThat(MAILS).as("a leader does not repeat it").isEmpty();
+
+        assertThat(mail()).isEmpty();
+        assertThat(problemKinds()).doesNotContain("NOT_SCHEDULED");
+    }
+
+    /// Often enough for the grace after a start to end.
+    private void lookForUnscheduledFleets() {
+        IntStream.range(0, 10).forEach(_ -> unscheduled.look());
+    }
+
+    private List<String> problemKinds() {
+        return Api.get(fleet.path("/problems"))
+                .get("items")
+                .valueStream()
+                .map(item -> item.get("kind").asText())
+                .toList();
+    }
+
+    /// The fleets that other tests have left get no rounds either.
+    @AfterEach
+    void forgetUnscheduledFleets() {
+        sql.query("delete from unscheduled_fleet");
     }
 
     @Test

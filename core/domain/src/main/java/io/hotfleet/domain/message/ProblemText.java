@@ -22,6 +22,7 @@ public enum ProblemText implements MessageCode {
     TITLE_DISK_LOW(
             "The disk of the Hotfleet server is almost full", "Der Datenträger des Hotfleet-Servers ist fast voll"),
     TITLE_SERVICE_DOWN("A part of Hotfleet cannot be restarted", "Ein Teil von Hotfleet lässt sich nicht neu starten"),
+    TITLE_NOT_SCHEDULED("Hotfleet has stopped working on this fleet", "Hotfleet bearbeitet diese Flotte nicht mehr"),
     TITLE_CERTIFICATE(
             "The certificate of the Hotfleet server must be replaced",
             "Das Zertifikat des Hotfleet-Servers muss ersetzt werden"),
@@ -196,6 +197,9 @@ public enum ProblemText implements MessageCode {
     CAUSE_EXPLOITED_NOT_IMPORTED(
             "Newly exploited vulnerabilities keep their longer deadline, because CISA's catalogue could not be imported: {0}",
             "Neu ausgenutzte Schwachstellen behalten ihre längere Frist, weil sich der Katalog der CISA nicht importieren ließ: {0}"),
+    CAUSE_NOT_SCHEDULED(
+            "Its scheduling fails, or no instance of patch-service leads. No server gets an update, and a bad update is not stopped.",
+            "Ihre Planung schlägt fehl, oder keine Instanz von patch-service führt. Kein Server erhält ein Update, und ein fehlerhaftes Update wird nicht gestoppt."),
     CAUSE_LIST_STALE(
             "Hotfleet has not checked this fleet in the last 15 minutes.",
             "Hotfleet hat diese Flotte in den letzten 15 Minuten nicht geprüft."),
@@ -432,6 +436,9 @@ public enum ProblemText implements MessageCode {
     DO_READ_SERVICE_LOG(
             "If this lasts, look for the cause in the log of patch-service.",
             "Falls dies andauert, suchen Sie die Ursache im Protokoll von patch-service."),
+    DO_FIND_CAUSE_IN_LOG(
+            "Look for the cause in the log of patch-service. The fleet continues by itself once that is fixed.",
+            "Suchen Sie die Ursache im Protokoll von patch-service. Sobald sie behoben ist, läuft die Flotte von selbst weiter."),
     DO_READ_STATUS(
             "Run 'hotfleet status' on the server, correct what it names, and run 'hotfleet up'.",
             "Führen Sie auf dem Server „hotfleet status“ aus, beheben Sie den genannten Fehler, und führen Sie „hotfleet up“ aus."),

@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 public enum ProblemKind {
     DISK_LOW(ProblemText.TITLE_DISK_LOW, "failure"),
     SERVICE_DOWN(ProblemText.TITLE_SERVICE_DOWN, "failure"),
+    NOT_SCHEDULED(ProblemText.TITLE_NOT_SCHEDULED, "failure"),
     STOPPED(ProblemText.TITLE_STOPPED, "hold"),
     STOP_ERROR(ProblemText.TITLE_STOP_ERROR, "failure"),
     NOT_BACK(ProblemText.TITLE_NOT_BACK, "not-back"),
@@ -137,7 +138,7 @@ public enum ProblemKind {
     Duration reminder() {
         return switch (this) {
             case DISK_LOW, STOPPED, RESTORED, NOT_BACK, ROLE_OFFLINE, DRAINED, MONTH_MISSING -> Duration.ofDays(1);
-            case SERVICE_DOWN, CERTIFICATE, BACKUP_FAILED, POST_SCRIPT -> Duration.ofDays(1);
+            case SERVICE_DOWN, NOT_SCHEDULED, CERTIFICATE, BACKUP_FAILED, POST_SCRIPT -> Duration.ofDays(1);
             default -> Duration.ofDays(7);
         };
     }

@@ -8,11 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
 /// A PostgreSQL server and a user that may make databases and roles in it.
-public record DatabaseAddress(String host, int port, String user, String password) {
+public record DatabaseAddress(String host, int port, String user, String password, Encryption encryption) {
     /// Environment variable that names a PostgreSQL to be used in place of the embedded one.
     public static final String VARIABLE = Setting.HOTFLEET_DATABASE_URL.name();
 
@@ -41,7 +43,19 @@ public record DatabaseAddress(String host, int port, String user, String passwor
                 uri.getHost(),
                 uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort(),
                 decode(colon < 0 ? account : account.substring(0, colon)),
-                colon < 0 ? "" : decode(account.substring(colon + 1)));
+                colon < 0 ? "" : decode(account.substring(colon + 1)),
+                Encryption.ofParameters(parameters(uri.getRawQuery())));
+    }
+
+    private static Map<String, String> parameters(String query) {
+        Map<String, String> parameters = new HashMap<>();
+        if (query != null && !query.isEmpty()) {
+            for (String parameter : query.split("&")) {
+                String[] parts = parameter.split("=", 2);
+                parameters.put(decode(parts[0]), parts.length < 2 ? "" : decode(parts[1]));
+            }
+        }
+        return parameters;
     }
 
     /// Host and port, without the account: fit to be shown.
@@ -59,6 +73,7 @@ public record DatabaseAddress(String host, int port, String user, String passwor
         properties.setProperty("password", password);
         properties.setProperty("connectTimeout", "5");
         properties.setProperty("loginTimeout", "5");
+        encryption.addTo(properties);
         return DriverManager.getConnection("jdbc:postgresql://%s:%d/%s".formatted(host, port, database), properties);
     }
 

@@ -78,7 +78,8 @@ public final class PostgresServer {
                         "%s, which has the password of the database in %s, is missing; restore it, or remove that folder to start with an empty database"
                                 .formatted(home.secrets(), runAs.folder().resolve("database")));
             }
-            DatabaseAddress admin = new DatabaseAddress("127.0.0.1", port, ADMIN, secrets.password(ADMIN));
+            DatabaseAddress admin =
+                    new DatabaseAddress("127.0.0.1", port, ADMIN, secrets.password(ADMIN), Encryption.NONE);
             PostgresServer server = new PostgresServer(home, records, runAs, binaries, admin);
             if (fresh) {
                 server.initialise(tell);
@@ -93,7 +94,7 @@ public final class PostgresServer {
     /// How to reach the home's server, which another process has started on this port.
     public static DatabaseAddress admin(Home home, int port) {
         return new DatabaseAddress(
-                "127.0.0.1", port, ADMIN, Secrets.read(home.secrets()).password(ADMIN));
+                "127.0.0.1", port, ADMIN, Secrets.read(home.secrets()).password(ADMIN), Encryption.NONE);
     }
 
     /// Identifies the latest start of the home's server, without starting a process. The value also changes when the

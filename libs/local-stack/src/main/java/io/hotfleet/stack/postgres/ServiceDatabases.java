@@ -39,7 +39,8 @@ public final class ServiceDatabases {
             for (Service service : Service.keepingData()) {
                 String password = passwords.apply(service);
                 DatabaseAddress owner = mayMakeRoles
-                        ? new DatabaseAddress(admin.host(), admin.port(), service.database(), password)
+                        ? new DatabaseAddress(
+                                admin.host(), admin.port(), service.database(), password, admin.encryption())
                         : admin;
                 if (mayMakeRoles) {
                     makeRole(connection, owner);

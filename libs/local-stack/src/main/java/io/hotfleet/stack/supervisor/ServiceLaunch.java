@@ -110,6 +110,7 @@ record ServiceLaunch(Home home, PortPlan ports, Path records, ServerEnvironment 
         environment.put("HOTFLEET_DB_NAME", account.database());
         environment.put("HOTFLEET_DB_USER", account.address().user());
         environment.put("HOTFLEET_DB_PASSWORD", account.address().password());
+        environment.putAll(account.address().encryption().environment());
         environment.putAll(new StackKey(home).settings(service));
         if (service == Service.LICENSING) {
             environment.put("HOTFLEET_LICENSING_ONBOARDING_LICENSING_URL", ports.url(Service.LICENSING));

@@ -98,7 +98,7 @@ class PostgresServerTest {
     @Test
     @Order(4)
     void nobodyEntersWithoutThePassword() {
-        DatabaseAddress stranger = new DatabaseAddress("127.0.0.1", port, "postgres", "guess");
+        DatabaseAddress stranger = new DatabaseAddress("127.0.0.1", port, "postgres", "guess", Encryption.NONE);
 
         assertThatThrownBy(stranger::connect).hasMessageContaining("password authentication failed");
     }

@@ -11,6 +11,7 @@ import io.hotfleet.inventory.vendor.VendorDocument;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.postgres.DatabaseAddress;
+import io.hotfleet.stack.postgres.Encryption;
 import io.hotfleet.stack.postgres.PostgresServer;
 import io.hotfleet.stack.postgres.ServiceDatabases;
 import io.hotfleet.stack.process.Child;
@@ -84,7 +85,7 @@ class HomeImportsTest {
 
     @Test
     void anUnavailableExternalDatabaseCausesAWarning() {
-        DatabaseAddress closed = new DatabaseAddress("127.0.0.1", Ports.free(), "user", "secret");
+        DatabaseAddress closed = new DatabaseAddress("127.0.0.1", Ports.free(), "user", "secret", Encryption.NONE);
         HomeImports external = new HomeImports(home, Optional.of(closed), messages::add);
 
         assertThat(external.read().isEmpty()).isTrue();

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /// Lets a request in, or answers it with a [Problem] at once.
 @ApplicationScoped
@@ -52,7 +53,12 @@ class RequestFilter {
     private final Refusals refusals;
 
     RequestFilter(
-            FilterConfig config, VertxHttpConfig server, AccessCheck access, Refusals refusals, PublicAddress address) {
+            FilterConfig config,
+            VertxHttpConfig server,
+            AccessCheck access,
+            Refusals refusals,
+            PublicAddress address,
+            @ConfigProperty(name = "quarkus.application.version") String release) {
         this.bytesMax =
                 server.limits().maxBodySize().map(MemorySize::asLongValue).orElse(Long.MAX_VALUE);
         List<String> configured = new ArrayList<>(config.names().orElse(List.of()));
@@ -64,6 +70,7 @@ class RequestFilter {
                 new PageCheck(),
                 new AddressCheck(),
                 new HeaderCheck(),
+                new ReleaseCheck(release),
                 new BodyCheck(bytesMax));
         this.bodyTimeMs = config.bodyTime().toMillis();
         this.access = access;

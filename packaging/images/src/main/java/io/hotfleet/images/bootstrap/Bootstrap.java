@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.postgres.DatabaseAddress;
+import io.hotfleet.stack.postgres.Encryption;
 import io.hotfleet.stack.postgres.ServiceDatabases;
 import io.hotfleet.stack.process.Activity;
 import io.hotfleet.stack.process.ProgressWait;
@@ -58,7 +59,7 @@ public final class Bootstrap {
     }
 
     private void run(String host, int port) {
-        DatabaseAddress address = secrets.administrator(host, port);
+        DatabaseAddress address = secrets.administrator(host, port, Encryption.ofEnvironment(System.getenv()));
         Map<Service, String> passwords = new EnumMap<>(Service.class);
         for (Service service : Service.keepingData()) {
             passwords.put(service, secrets.password(service.database() + "-database", service.database()));

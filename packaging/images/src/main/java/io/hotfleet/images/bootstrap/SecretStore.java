@@ -11,6 +11,7 @@ import io.hotfleet.access.SigningKey;
 import io.hotfleet.stack.access.ClusterKey;
 import io.hotfleet.stack.access.KeyFile;
 import io.hotfleet.stack.postgres.DatabaseAddress;
+import io.hotfleet.stack.postgres.Encryption;
 import io.hotfleet.stack.postgres.Passwords;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -55,9 +56,10 @@ record SecretStore(KubernetesClient client) {
     }
 
     /// The user that creates roles and databases. For an external server, its owner has created the Secret.
-    DatabaseAddress administrator(String host, int port) {
+    DatabaseAddress administrator(String host, int port, Encryption encryption) {
         Map<String, String> account = account("hotfleet-postgres", SUPERUSER);
-        return new DatabaseAddress(host, port, account.getOrDefault(USERNAME, SUPERUSER), account.get(PASSWORD));
+        return new DatabaseAddress(
+                host, port, account.getOrDefault(USERNAME, SUPERUSER), account.get(PASSWORD), encryption);
     }
 
     private Map<String, String> account(String name, String user) {

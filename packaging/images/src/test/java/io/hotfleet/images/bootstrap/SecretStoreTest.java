@@ -10,6 +10,7 @@ import io.hotfleet.access.Role;
 import io.hotfleet.access.TokenIssuer;
 import io.hotfleet.access.TokenVerifier;
 import io.hotfleet.stack.postgres.DatabaseAddress;
+import io.hotfleet.stack.postgres.Encryption;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -48,7 +49,8 @@ class SecretStoreTest {
         SecretStore secrets = new SecretStore(client);
         String password = secrets.password("hotfleet-postgres", "dba");
 
-        assertThat(secrets.administrator("db", 6432)).isEqualTo(new DatabaseAddress("db", 6432, "dba", password));
+        assertThat(secrets.administrator("db", 6432, Encryption.PREFERRED))
+                .isEqualTo(new DatabaseAddress("db", 6432, "dba", password, Encryption.PREFERRED));
     }
 
     @Test

@@ -37,8 +37,7 @@ final class ChangeListener {
         this.vertx = vertx;
         this.options = PgConnectOptions.fromUri(config.databaseUrl())
                 .setUser(config.databaseUser())
-                .setPassword(config.databasePassword())
-                .addProperty("application_name", "hotfleet-changes");
+                .setPassword(config.databasePassword());
     }
 
     void start(@Observes StartupEvent event) {
@@ -56,8 +55,7 @@ final class ChangeListener {
     }
 
     private void connect() {
-        primary.find(vertx, options)
-                .compose(server -> PrimaryServer.connect(vertx, server))
+        primary.open(vertx, options, "hotfleet-changes")
                 .onSuccess(this::connected)
                 .onFailure(this::failed);
     }

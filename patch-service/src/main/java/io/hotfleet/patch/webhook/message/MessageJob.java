@@ -20,10 +20,14 @@ final class MessageJob {
 
     private final FleetWorkers workers = new FleetWorkers();
 
-    void start(@Observes StartupEvent event, Leadership leadership, Watcher watcher) {
+    void start(@Observes StartupEvent event, Leadership leadership, Watcher watcher, UnscheduledMessages unscheduled) {
         workers.start("messages", THREADS);
         leadership.repeat("messages", EVERY, _ -> {
             watcher.watch(workers::offer);
+            return false;
+        });
+        leadership.repeatOrStandIn("unscheduled-messages", EVERY, () -> true, () -> {
+            unscheduled.announce();
             return false;
         });
     }

@@ -13,6 +13,7 @@ import io.hotfleet.patch.webhook.message.TargetTables.StoredTarget;
 import io.hotfleet.planner.problem.Announcements;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.TaskFailures;
 import io.quarkus.logging.Log;
 import io.vertx.sqlclient.Row;
 import jakarta.inject.Singleton;
@@ -111,6 +112,7 @@ public final class Watcher {
         } catch (FleetNotFound deleted) {
             Log.debugf("Fleet %s was deleted while its messages were prepared", row.getString(0));
         } catch (RuntimeException e) {
+            TaskFailures.add();
             Log.warnf(e, "The messages of fleet %s could not be prepared; this will be retried", row.getString(0));
             fleets.database().byKeys(sql -> sql.rows(SHOW_FAULT, row.getInteger(2), FAULT));
         }

@@ -31,7 +31,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -43,10 +42,13 @@ class ChangeFeedsTest {
     private static final Duration LONG = Duration.ofSeconds(50);
     private static final String CUT_OFF = """
             select pg_terminate_backend(pid) from pg_stat_activity
-            where application_name = 'hotfleet-changes' and datname = current_database()""";
+            where application_name like 'hotfleet-changes %' and datname = current_database()""";
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final String fleet = "feed-" + UUID.randomUUID();
+
+    @Inject
+    PrimaryServer primary;
 
     @Inject
     RolloutController controller;
@@ -177,7 +179,7 @@ class ChangeFeedsTest {
     void aCommitReachesThoseWhoWaitAtAnotherInstance() {
         enter("a");
         ChangeFeeds other = new ChangeFeeds(tables, names, threads, config, new SimpleMeterRegistry());
-        ChangeListener listener = new ChangeListener(other, vertx, new PrimaryServer(Optional.empty()), config);
+        ChangeListener listener = new ChangeListener(other, vertx, primary, config);
         listener.start(null);
         try {
             ChangeQuery query = new ChangeQuery(new FleetId(fleet), "a", 0, 10, LONG);

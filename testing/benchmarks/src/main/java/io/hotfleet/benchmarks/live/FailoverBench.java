@@ -20,7 +20,7 @@ import java.util.Map;
 public final class FailoverBench {
     private static final int REPORTS_EACH = 200;
     private static final String LISTENING =
-            "select count(*) from pg_stat_activity where application_name = 'hotfleet-changes'";
+            "select count(*) from pg_stat_activity where application_name like 'hotfleet-changes %'";
 
     private FailoverBench() {}
 

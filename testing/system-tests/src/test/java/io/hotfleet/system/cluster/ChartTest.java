@@ -93,6 +93,35 @@ class ChartTest {
     }
 
     @Test
+    void authorityOfTheDatabaseReachesEverythingThatConnects() {
+        Rendering chart = render("database.type=external database.external.host=db database.external.caSecret=db-ca");
+
+        assertThat(settings(chart, "hotfleet"))
+                .containsEntry("HOTFLEET_DB_SSL_MODE", "verify-full")
+                .containsEntry("HOTFLEET_DB_SSL_ROOT_CERT", "/database-ca/ca.crt");
+        assertThat(chart.objects().values())
+                .filteredOn(
+                        object -> object.at(POD).findValuesAsText("secretName").contains("db-ca"))
+                .as("the three services and the bootstrap Job")
+                .hasSize(4)
+                .allMatch(object -> object.findValuesAsText("mountPath").contains("/database-ca"));
+    }
+
+    @Test
+    void usersOfADirectoryKeepTheirOwnAddresses() {
+        String forwarding = "QUARKUS_HTTP_PROXY_ALLOW_X_FORWARDED";
+        String directory = "settings.HOTFLEET_DIRECTORY_URLS=ldaps://dc1";
+        String alsoStated = " licensingService.env[0].name=%s licensingService.env[0].value=yes".formatted(forwarding);
+
+        for (String values : List.of(directory, directory + alsoStated)) {
+            assertThat(render(values).get("Deployment/licensing-service").findValuesAsText("name"))
+                    .containsOnlyOnce(forwarding, "QUARKUS_HTTP_PROXY_PROXY_ADDRESS_FORWARDING");
+        }
+        assertThat(render("native=false").get("Deployment/licensing-service").toString())
+                .doesNotContain(forwarding);
+    }
+
+    @Test
     void grantsReachTheServicesAndTheConsole() {
         Rendering chart =
                 render("published.yaml oidc.grants[0]=a=admin oidc.grants[1]=b=viewer:lab oidc.scopes[0]=profile");
@@ -269,6 +298,7 @@ class ChartTest {
             ingress.host=a.example console.ingress.host=a.example            | also the host of console
             database.type=mysql                                              | /database/type
             database.type=external                                           | database.external.host must name
+            database.type=external database.external.host=db database.external.sslMode=verify-ca | need each other
             oidc.issuer=https://id.contoso.example                           | oidc.keys must be
             backup.yaml                                                      | backups need database.type
             ha.yaml database.cloudnativepg.backup.schedule=daily             | /backup/schedule
@@ -290,7 +320,9 @@ class ChartTest {
             removeAnnotation(object.path("metadata"), "helm.sh/resource-policy");
             removeAnnotation(object.at("/spec/template/metadata"), "checksum/settings");
             // Kustomize does not label what an overlay adds to the base.
-            ((ObjectNode) object).withObject("/metadata/labels").remove("app.kubernetes.io/part-of");
+            ((ObjectNode) object)
+                    .withObject("/metadata/labels")
+                    .remove(List.of("app.kubernetes.io/part-of", "app.kubernetes.io/version"));
             if (object.path("data") instanceof ObjectNode settings) {
                 settings.remove("HOTFLEET_ACCESS_USER_ACCOUNTS");
             }

@@ -25,6 +25,7 @@ class VersionTest {
         "testing/system-tests/src/test/java/io/hotfleet/system/cluster/NetworkTest.java,hotfleet/bootstrap:(\\S+)",
         "docs/kubernetes.md,hotfleet-(\\d+\\.\\d+\\.\\d+)",
         "docs/server.md,hotfleet[-_](\\d+\\.\\d+\\.\\d+)",
+        "k8s/base/kustomization.yaml,version: (\\d+\\.\\d+\\.\\d+)",
         "docs/install.md,hotfleet(?:-cli)?[-_](\\d+\\.\\d+\\.\\d+)"
     })
     void fileNamesTheVersionOfThePom(String file, String pattern) throws IOException {
