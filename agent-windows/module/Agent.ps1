@@ -36,6 +36,7 @@ function Invoke-NextCommand($State, [string] $Restore) {
     $command = if (-not (Get-Setting).reportOnly -and -not $isWaiting) { Get-NextCommand }
     if ($command -and $command.id -notin $State.outbox.fields.command) {
         Remove-Document 'overdue'
+        Write-Document 'last-command' @{ fleet = (Get-Setting).fleet; id = $command.id }
         $State.work = New-Work $command
         Reset-Offer
         Write-AgentLog INFO "Received $(Format-Work $State.work)"

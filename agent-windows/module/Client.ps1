@@ -139,13 +139,15 @@ function Send-Request([hashtable] $Call) {
     $answer
 }
 
-# Every call of the contract may be repeated unchanged; only its proof has to be new. $Access has Scheme and Token.
+# Every call of the contract may be repeated unchanged; only its proof has to be new. $Access has Scheme and Token,
+# and LastCommand for a heartbeat.
 function Invoke-Service([string] $Method, [uri] $Url, [string] $Json, [hashtable] $Access) {
     foreach ($attempt in 1..$CallAttemptsMax) {
         $request = [Net.Http.HttpRequestMessage]::new([Net.Http.HttpMethod]::new($Method), $Url)
         $request.Headers.ExpectContinue = $false
         $request.Headers.Add('Accept', 'application/json')
         $request.Headers.Add('Hotfleet-Capabilities', $Capabilities)
+        if ($Access.LastCommand) { $request.Headers.Add('Hotfleet-Last-Command', [string] $Access.LastCommand) }
         $request.Headers.Add('DPoP', [string] (New-Proof $Method $Url $Access))
         if ($Access.Token) { $request.Headers.Authorization = [Net.Http.Headers.AuthenticationHeaderValue]::new($Access.Scheme, $Access.Token) }
         if ($Json) { $request.Content = [Net.Http.StringContent]::new($Json, [Text.Encoding]::UTF8, 'application/json') }
@@ -179,24 +181,28 @@ function Get-AccessToken([switch] $Renew) {
 }
 
 # $Path is below the fleet; {machine} in it stands for this machine.
-function Invoke-PatchService([string] $Method, [string] $Path, $Body) {
+function Invoke-PatchService([string] $Method, [string] $Path, $Body, [long] $LastCommand = 0) {
     $NoCommand.SinceMs = 0L
     $settings = Get-Setting
     $url = "$($settings.patchUrl)/api/v1/fleets/$($settings.fleet)/" +
         $Path.Replace('{machine}', [uri]::EscapeDataString($settings.machine))
     $json = if ($Body -is [string]) { $Body } elseif ($Body) { ConvertTo-Json -InputObject $Body -Depth 3 -Compress } else { '' }
-    $answer = Invoke-Service $Method $url $json @{ Scheme = 'DPoP'; Token = Get-AccessToken }
+    $answer = Invoke-Service $Method $url $json @{ Scheme = 'DPoP'; LastCommand = $LastCommand; Token = Get-AccessToken }
     if ($answer.Status -ne 401) { return $answer }
     # If a kept connection breaks before the response, .NET may send the request again by itself, with the same proof.
     $wasResent = $answer.Body.detail -like '*already been used*'
-    $answer = Invoke-Service $Method $url $json @{ Scheme = 'DPoP'; Token = Get-AccessToken -Renew }
+    $answer = Invoke-Service $Method $url $json @{ Scheme = 'DPoP'; LastCommand = $LastCommand; Token = Get-AccessToken -Renew }
     if ($wasResent) { $answer.IsRetry = $true }
     $answer
 }
 
 # Returns the mark of the latest restore of patch-service's database, if there was one.
+# A database that does not know the last command was restored, even if nobody has said so.
 function Send-Heartbeat {
-    $heard = Get-Body (Invoke-PatchService POST 'heartbeats' @(@{ machine = (Get-Setting).machine }))
+    $settings = Get-Setting
+    $last = Read-OptionalDocument 'last-command'
+    $lastCommand = if ($last.fleet -eq $settings.fleet) { $last.id } else { 0 }
+    $heard = Get-Body (Invoke-PatchService POST 'heartbeats' @(@{ machine = $settings.machine }) $lastCommand)
     if ($heard.idle) { $NoCommand.SinceMs = Get-SystemMs }
     $heard.restore
 }

@@ -102,7 +102,8 @@ kind: NetworkPolicy
 metadata: {name: bootstrap}
 spec:
   podSelector:
-    matchLabels: {app: bootstrap}
+    matchExpressions:
+      - {key: app, operator: In, values: [bootstrap, postgres-backup]}
   policyTypes: [Egress]
   egress:
     - to: [{podSelector: {matchLabels: {app: postgres}}}]
@@ -121,4 +122,5 @@ spec:
         - podSelector: {matchLabels: {app: patch-service}}
         - podSelector: {matchLabels: {app: node-simulator}}
         - podSelector: {matchLabels: {app: bootstrap}}
+        - podSelector: {matchLabels: {app: postgres-backup}}
       ports: [{protocol: TCP, port: 5432}]

@@ -6,6 +6,8 @@ image:
   registry: hotfleet
   # Default: the version of the chart.
   tag: ""
+  # Pins images by their program, such as {patch-service: "sha256:…", bootstrap: "sha256:…"}.
+  digests: {}
   # Always, IfNotPresent or Never.
   pullPolicy: ""
   # Names of Secrets.
@@ -32,6 +34,7 @@ licensingService:
   # For a workload identity, a client certificate or a trust store: see examples/workload-identity.yaml. The other
   # programs take these too, except that the console has no service account.
   podLabels: {}
+  podAnnotations: {}
   serviceAccountAnnotations: {}
   volumes: []
   volumeMounts: []
@@ -46,6 +49,8 @@ patchService:
   ingress: {host: "", tlsSecret: patch-service-tls}
 
 nodeSimulator:
+  # Without it, there are no checks, rehearsals, scenarios or simulated fleets on the server. Real fleets do not need it.
+  enabled: true
   replicas: null
   resources: {}
   env: []
@@ -115,14 +120,16 @@ oidc:
   scopes: []
 
 database:
-  # included: one PostgreSQL pod without backups. external: your server. cloudnativepg: needs that operator.
+  # included: one PostgreSQL pod with a daily backup. external: your server. cloudnativepg: needs that operator.
   # Changing the type does not move the data.
   type: included
   included:
     image: postgres:18
-    # These two cannot be changed after the installation.
-    storage: 2Gi
+    # These two apply only to a new installation. docs/kubernetes.md shows how to grow the volume.
+    storage: 10Gi
     storageClass: ""
+    # The volume of the backups outlives `helm uninstall`. Default storageClass: that of the database.
+    backup: {enabled: true, keep: 7, storage: 10Gi, storageClass: ""}
     resources:
       requests: {cpu: 100m, memory: 128Mi}
       limits: {memory: 1Gi}
@@ -199,3 +206,7 @@ nodeSelector: {}
 tolerations: []
 affinity: {}
 priorityClassName: ""
+# For every object and pod.
+commonLabels: {}
+# For every pod.
+podAnnotations: {}

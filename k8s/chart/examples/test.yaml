@@ -2,3 +2,5 @@
 database:
   included:
     image: hotfleet/postgres:0.9.0
+    # That image has pg_dump only if it was built with --postgres-clients.
+    backup: {enabled: false}

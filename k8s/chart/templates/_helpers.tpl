@@ -5,6 +5,24 @@ namespace: {{ (index . 0).Release.Namespace | quote }}
 labels:
   app.kubernetes.io/part-of: hotfleet
   app.kubernetes.io/version: {{ (index . 0).Chart.AppVersion | quote }}
+  {{- with (index . 0).Values.commonLabels }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+{{- end }}
+
+{{/* The metadata of a pod. Takes the root context, the program's name, its values, and the checksum of its settings. */}}
+{{- define "hotfleet.podMetadata" -}}
+{{- $root := index . 0 }}
+{{- $own := index . 2 }}
+{{- $labels := dict "app" (index . 1) "app.kubernetes.io/part-of" "hotfleet" }}
+{{- $annotations := merge (dict) ($own.podAnnotations | default dict) ($root.Values.podAnnotations | default dict) }}
+{{- with index . 3 }}
+{{- $_ := set $annotations "checksum/settings" . }}
+{{- end -}}
+labels: {{ merge $labels ($own.podLabels | default dict) ($root.Values.commonLabels | default dict) | toJson }}
+{{- with $annotations }}
+annotations: {{ toJson . }}
+{{- end }}
 {{- end }}
 
 {{/* The objects of a file that is shared with kustomize, as a JSON array. Takes the root context and the name. */}}
@@ -21,7 +39,10 @@ labels:
 
 {{/* The values of each program by its name, as a JSON object. */}}
 {{- define "hotfleet.programs" -}}
-{{- $programs := dict "licensing-service" .Values.licensingService "patch-service" .Values.patchService "node-simulator" .Values.nodeSimulator }}
+{{- $programs := dict "licensing-service" .Values.licensingService "patch-service" .Values.patchService }}
+{{- if dig "enabled" true .Values.nodeSimulator }}
+{{- $_ := set $programs "node-simulator" .Values.nodeSimulator }}
+{{- end }}
 {{- if .Values.console.enabled }}
 {{- $_ := set $programs "console" .Values.console }}
 {{- end }}
@@ -30,8 +51,9 @@ labels:
 
 {{/* The image of a container. Takes the root context and the program's name. */}}
 {{- define "hotfleet.image" -}}
-{{- $root := index . 0 -}}
-image: {{ printf "%s/%s:%s" (trimSuffix "/" $root.Values.image.registry) (index . 1) ($root.Values.image.tag | default $root.Chart.AppVersion) | quote }}
+{{- $root := index . 0 }}
+{{- $image := printf "%s/%s:%s" (trimSuffix "/" $root.Values.image.registry) (index . 1) ($root.Values.image.tag | default $root.Chart.AppVersion) -}}
+image: {{ list $image (dig "digests" (index . 1) "" $root.Values.image) | compact | join "@" | quote }}
 {{- with $root.Values.image.pullPolicy }}
 imagePullPolicy: {{ . }}
 {{- end }}

@@ -1,8 +1,6 @@
 {{- define "hotfleet.bootstrapPod" -}}
 metadata:
-  labels: {app: bootstrap, app.kubernetes.io/part-of: hotfleet}
-  annotations:
-    checksum/settings: {{ include "hotfleet.settings" $ | sha256sum | quote }}
+  {{- include "hotfleet.podMetadata" (list $ "bootstrap" dict (include "hotfleet.settings" $ | sha256sum)) | nindent 2 }}
 spec:
   serviceAccountName: bootstrap
   restartPolicy: OnFailure

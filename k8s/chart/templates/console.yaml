@@ -18,17 +18,9 @@ spec:
     rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
   template:
     metadata:
-      labels:
-        app: console
-        app.kubernetes.io/part-of: hotfleet
-        hotfleet.io/calls-licensing-service: "true"
-        hotfleet.io/calls-patch-service: "true"
-        hotfleet.io/calls-node-simulator: "true"
-        {{- with .Values.console.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-      annotations:
-        checksum/settings: {{ include "hotfleet.consoleSettings" $ | sha256sum | quote }}
+      {{- $calls := dict "hotfleet.io/calls-licensing-service" "true" "hotfleet.io/calls-patch-service" "true" "hotfleet.io/calls-node-simulator" "true" }}
+      {{- $own := merge (dict "podLabels" $calls) .Values.console }}
+      {{- include "hotfleet.podMetadata" (list $ "console" $own (include "hotfleet.consoleSettings" $ | sha256sum)) | nindent 6 }}
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false

@@ -9,7 +9,7 @@
 {{- $routes := dict
   "licensing-service" (list "/licensing")
   "patch-service" (list "/patch")
-  "node-simulator" (list "/simulator")
+  "node-simulator" (ternary (list "/simulator") list (dig "enabled" true $.Values.nodeSimulator))
   "console" (ternary (list "/") list $.Values.console.enabled) }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -1,7 +1,7 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $policies := include "hotfleet.objects" (list $ "network.yaml") | fromJsonArray }}
 {{- if eq .Values.database.type "cloudnativepg" }}
-{{- $policies = concat $policies (include "hotfleet.objects" (list $ "database-network.yaml") | replace "cnpg-system" .Values.database.cloudnativepg.operatorNamespace | fromJsonArray) }}
+{{- $policies = concat $policies (include "hotfleet.objects" (list $ "database-network.yaml") | replace "cnpg-system" (.Values.database.cloudnativepg.operatorNamespace | default "cnpg-system") | fromJsonArray) }}
 {{- end }}
 {{- range $policies }}
 {{- if and (eq .metadata.name "nothing") (not $.Values.networkPolicy.isolateNamespace) }}

@@ -1,5 +1,10 @@
 {{- if eq .Values.database.type "included" }}
 {{- $included := .Values.database.included }}
+{{- /* Kubernetes refuses a changed claim template, so an existing database keeps its size. */}}
+{{- $storage := $included.storage }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace "postgres" }}
+{{- $storage = (first .spec.volumeClaimTemplates).spec.resources.requests.storage }}
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -10,7 +15,7 @@ spec:
     matchLabels: {app: postgres}
   template:
     metadata:
-      labels: {app: postgres, app.kubernetes.io/part-of: hotfleet}
+      {{- include "hotfleet.podMetadata" (list $ "postgres" dict "") | nindent 6 }}
     spec:
       automountServiceAccountToken: false
       securityContext:
@@ -52,7 +57,7 @@ spec:
     - metadata: {name: data}
       spec:
         accessModes: [ReadWriteOnce]
-        resources: {requests: {storage: {{ quote $included.storage }}}}
+        resources: {requests: {storage: {{ quote $storage }}}}
         {{- with $included.storageClass }}
         storageClassName: {{ quote . }}
         {{- end }}

@@ -7,8 +7,10 @@ data:
 
 {{- $services := list
   (dict "name" "licensing-service" "values" .Values.licensingService "database" "licensing" "tmp" "1Gi" "callers" "node-simulator,patch-service")
-  (dict "name" "patch-service" "values" .Values.patchService "database" "patch" "tmp" "64Mi" "callers" "node-simulator" "calls" true)
-  (dict "name" "node-simulator" "values" .Values.nodeSimulator "database" "simulator" "tmp" "4Gi" "sharded" true "calls" true) }}
+  (dict "name" "patch-service" "values" .Values.patchService "database" "patch" "tmp" "64Mi" "callers" "node-simulator" "calls" true) }}
+{{- if dig "enabled" true .Values.nodeSimulator }}
+{{- $services = append $services (dict "name" "node-simulator" "values" .Values.nodeSimulator "database" "simulator" "tmp" "4Gi" "sharded" true "calls" true) }}
+{{- end }}
 {{- range $services }}
 {{- $messages := ternary (include "hotfleet.messages" $ | fromJson) (dict) (eq .name "patch-service") }}
 ---
@@ -34,14 +36,7 @@ spec:
   {{- end }}
   template:
     metadata:
-      labels:
-        app: {{ .name }}
-        app.kubernetes.io/part-of: hotfleet
-        {{- with .values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-      annotations:
-        checksum/settings: {{ include "hotfleet.settings" $ | sha256sum | quote }}
+      {{- include "hotfleet.podMetadata" (list $ .name .values (include "hotfleet.settings" $ | sha256sum)) | nindent 6 }}
     spec:
       serviceAccountName: {{ .name }}
       automountServiceAccountToken: true
@@ -164,6 +159,7 @@ spec:
               - serviceAccountToken: {path: token, audience: hotfleet, expirationSeconds: 3600}
         {{- end }}
 {{- end }}
+{{- if dig "enabled" true .Values.nodeSimulator }}
 ---
 apiVersion: v1
 kind: Service
@@ -175,3 +171,4 @@ spec:
   selector: {app: node-simulator}
   ports:
     - {name: http, port: 8080, targetPort: http}
+{{- end }}

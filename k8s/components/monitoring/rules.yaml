@@ -82,7 +82,14 @@ spec:
           annotations:
             summary: "patch-service cannot renew the entitlements of {{ $value }} fleets"
             description: "Their rollouts will wait once the entitlements expire. GET /api/v1/fleets/FLEET/entitlements/renewal shows the cause."
-    # These rules need a scrape job for each live fleet; see docs/integrations/prometheus.md.
+        - alert: HotfleetFleetsNotScraped
+          expr: up{job="hotfleet-fleets"} == 0
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: "Prometheus cannot read the gauges of the fleets"
+            description: "No alert about a fleet can fire meanwhile. Check the target's error in Prometheus, and the log of patch-service."
+    # These rules need the job that scrapes /api/v1/metrics; see docs/integrations/prometheus.md.
     - name: hotfleet-fleets
       rules:
         - alert: HotfleetMachinesExposed

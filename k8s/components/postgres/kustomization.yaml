@@ -1,7 +1,8 @@
-# A single PostgreSQL pod, for development and tests.
+# A single PostgreSQL pod, with a daily backup.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources: [postgres.yaml]
+resources: [postgres.yaml, backup.yaml]
 configMapGenerator:
   # This server has no certificate.
   - {name: hotfleet, behavior: merge, literals: [HOTFLEET_DB_SSL_MODE=disable]}
+  - {name: postgres-backup, files: [backup.sh], options: {disableNameSuffixHash: true}}

@@ -8,3 +8,8 @@ images:
   - name: postgres
     newName: hotfleet/postgres
     newTag: 0.9.0
+# That image has pg_dump only if it was built with --postgres-clients.
+patches:
+  - patch: '{apiVersion: apps/v1, kind: Deployment, metadata: {name: postgres-backup}, $patch: delete}'
+  - patch: '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: postgres-backups}, $patch: delete}'
+  - patch: '{apiVersion: v1, kind: ConfigMap, metadata: {name: postgres-backup}, $patch: delete}'

@@ -32,6 +32,14 @@ tests:
       - {eval_time: 6m, expr: *firing, exp_samples: [{labels: '{alertname="HotfleetFleetNotScheduled"}', value: 1}]}
       - {eval_time: 18m, expr: *firing, exp_samples: []}
 
+  - name: the gauges of the fleets cannot be read
+    interval: 1m
+    input_series:
+      - {series: 'up{job="hotfleet-fleets"}', values: 1x4 0x15}
+    promql_expr_test:
+      - {eval_time: 12m, expr: *firing, exp_samples: []}
+      - {eval_time: 18m, expr: *firing, exp_samples: [{labels: '{alertname="HotfleetFleetsNotScraped"}', value: 1}]}
+
   - name: a task fails briefly, and later for good
     interval: 1m
     input_series:

@@ -49,7 +49,11 @@ final class SavedOptions {
             description = "the private authority for agents to trust, unless it is in the certificate's file")
     private @Nullable String tlsCa;
 
-    @Option(names = "--backup-every", paramLabel = "TIME", description = "write a backup at this interval, such as 1d")
+    @Option(
+            names = "--backup-every",
+            paramLabel = "TIME",
+            description =
+                    "write a backup at this interval, or never with off (default: 1d, once there is a real fleet)")
     private @Nullable String backupEvery;
 
     @Option(
@@ -85,7 +89,7 @@ final class SavedOptions {
             ServerCertificate.validate(settings, Instant.now());
         }
         if (given.containsKey(ServerSetting.BACKUP_EVERY) || given.containsKey(ServerSetting.BACKUP_FOLDER)) {
-            BackupSchedule.of(home, settings).ifPresent(schedule -> {
+            BackupSchedule.of(home, settings, () -> true).ifPresent(schedule -> {
                 new HomeBackups(home).requireEmbeddedDatabase();
                 schedule.prepare();
             });

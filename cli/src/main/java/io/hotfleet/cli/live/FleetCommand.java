@@ -158,7 +158,10 @@ public final class FleetCommand {
         }
     }
 
-    @Command(name = "delete", description = "Delete a fleet with its history. The machines keep their updates.")
+    @Command(
+            name = "delete",
+            description =
+                    "Delete a fleet with its history. The machines keep their updates. A real fleet needs an administrator.")
     static final class Delete extends LiveCommand {
 
         @Parameters(paramLabel = "FLEET", description = "the fleet; always required")

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A session is the person's token, or the secret of a directory session, in a cookie. No script reads it, and it ends
-/// with the browser or with the token, whichever comes first. Another site can have it sent only with a link, so that a
-/// link in a message opens its page; no GET changes anything.
+/// The cookie holds the secret of a session in licensing-service. It holds the person's token only if that service was
+/// unavailable at the sign-in. No script reads it, and it ends with the browser. Another site can have it sent only
+/// with a link, so that a link in a message opens its page; no GET changes anything.
 final class Session {
     static final String NAME = "hotfleet-session";
     private static final String COOKIE = NAME + "=";

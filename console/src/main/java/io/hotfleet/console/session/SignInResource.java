@@ -1,6 +1,6 @@
 package io.hotfleet.console.session;
 
-import io.hotfleet.access.DirectorySession;
+import io.hotfleet.access.ConsoleSession;
 import io.hotfleet.console.page.Trouble;
 import io.hotfleet.rest.SecurityLog;
 import io.hotfleet.rest.client.CallRefused;
@@ -39,7 +39,7 @@ class SignInResource {
     private final UriInfo address;
     private final SignIn signIn;
     private final SignIns licensing;
-    private final DirectoryTokens tokens;
+    private final SessionTokens tokens;
     private final RoutingContext call;
     private final SecurityLog security;
 
@@ -48,7 +48,7 @@ class SignInResource {
             UriInfo address,
             SignIn signIn,
             @RestClient SignIns licensing,
-            DirectoryTokens tokens,
+            SessionTokens tokens,
             RoutingContext call,
             SecurityLog security) {
         this.security = security;
@@ -99,7 +99,7 @@ class SignInResource {
     @Path("directory")
     public Response enterWithPassword(@RestForm String user, @RestForm String password, @RestQuery String next) {
         try {
-            DirectorySession session = await(licensing.begin(new SignIns.Credentials(user, password), caller()));
+            ConsoleSession session = await(licensing.begin(new SignIns.Credentials(user, password), caller()));
             return seeOther(URI.create(signIn.next()), session.secret());
         } catch (CallRefused e) {
             return switch (e.status()) {
@@ -117,14 +117,16 @@ class SignInResource {
             return Trouble.SIGNED_OUT.answer();
         }
         try {
-            await(licensing.record("Bearer " + told, caller()));
+            return seeOther(
+                    first,
+                    await(licensing.beginWithToken("Bearer " + told, caller())).secret());
         } catch (CallRefused e) {
             // The next page explains an invalid token. An outage must not lock out the person who comes to repair it.
             if (e.status() >= TOO_MANY_REQUESTS) {
                 Log.warnf("A sign-in with a token or link from %s is missing from the audit trail: %s", caller(), e);
             }
+            return seeOther(first, told);
         }
-        return seeOther(first, told);
     }
 
     private Response seeOther(URI first, String session) {
@@ -136,7 +138,7 @@ class SignInResource {
     @POST
     @Path("end")
     public Response leave() {
-        DirectoryTokens.secret(call).ifPresent(secret -> {
+        SessionTokens.secret(call).ifPresent(secret -> {
             tokens.forget(secret);
             try {
                 await(licensing.end("Bearer " + secret));

@@ -1,6 +1,6 @@
 package io.hotfleet.console.session;
 
-import io.hotfleet.access.DirectorySession;
+import io.hotfleet.access.ConsoleSession;
 import io.hotfleet.rest.client.CallRefused;
 import io.quarkus.rest.client.reactive.ClientExceptionMapper;
 import io.smallrye.mutiny.Uni;
@@ -22,11 +22,11 @@ interface SignIns {
 
     @POST
     @Path("sessions")
-    Uni<DirectorySession> begin(Credentials credentials, @HeaderParam(BROWSER) String address);
+    Uni<ConsoleSession> begin(Credentials credentials, @HeaderParam(BROWSER) String address);
 
     @POST
     @Path("sessions/current/token")
-    Uni<DirectorySession.Token> token(@HeaderParam(HttpHeaders.AUTHORIZATION) String secret);
+    Uni<ConsoleSession.Token> token(@HeaderParam(HttpHeaders.AUTHORIZATION) String secret);
 
     @DELETE
     @Path("sessions/current")
@@ -34,7 +34,8 @@ interface SignIns {
 
     @POST
     @Path("sign-ins")
-    Uni<Void> record(@HeaderParam(HttpHeaders.AUTHORIZATION) String token, @HeaderParam(BROWSER) String address);
+    Uni<ConsoleSession> beginWithToken(
+            @HeaderParam(HttpHeaders.AUTHORIZATION) String token, @HeaderParam(BROWSER) String address);
 
     @ClientExceptionMapper(priority = 1)
     static RuntimeException refused(Response response) {

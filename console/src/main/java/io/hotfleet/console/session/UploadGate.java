@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped // Filters are created before a REST client can be, and the proxy defers that.
 @NullMarked
 class UploadGate {
-    /// [DirectoryTokens] and [ProviderSession] have then put their tokens in the place of the session.
+    /// [SessionTokens] and [ProviderSession] have then put their tokens in the place of the session.
     private static final int AFTER_THE_SESSIONS = Priorities.USER + 1;
 
     /// The sign-in forms need no token, and are much smaller.

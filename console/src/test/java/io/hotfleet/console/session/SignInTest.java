@@ -11,6 +11,8 @@ import static org.hamcrest.Matchers.not;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.specification.RequestSpecification;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -71,6 +73,22 @@ class SignInTest {
                         .get(page)
                         .then()
                         .body(containsString("id=\"role\">" + role)));
+    }
+
+    @Test
+    void aBrowserSignsInUnderANameThatNoOtherLocalServerKnows() {
+        RequestSpecification browser = given().redirects()
+                .follow(false)
+                .headers("Sec-Fetch-Mode", "navigate", "User-Agent", "Mozilla/5.0 Firefox/140.0");
+
+        String first = browser.get("/sign-in/code?fleet=lab").header("Location");
+
+        assertThat(first).matches("http://hotfleet-\\w{12}\\.localhost:\\d+/sign-in/code\\?fleet=lab");
+        assertThat(browser.get("/sign-in/code?fleet=lab").header("Location")).isNotEqualTo(first);
+        browser.header("Host", URI.create(first).getAuthority())
+                .get("/sign-in")
+                .then()
+                .statusCode(401);
     }
 
     @Test

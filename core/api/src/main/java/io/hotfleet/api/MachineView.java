@@ -26,6 +26,6 @@ public record MachineView(
         int hotpatches,
         int downSeconds,
         @Nullable String vbs,
-        int hooks,
-        int patchKiB,
-        int retainedKiB) {}
+        @Nullable Integer hooks,
+        @Nullable Integer patchKiB,
+        @Nullable Integer retainedKiB) {}

@@ -15,6 +15,7 @@ public record Operations(List<Operation> rows) {
     private static final String ALL = """
             GET    /q/health/** everybody
             GET    /q/openapi everybody
+            GET    /q/openapi-internal everybody
             GET    /q/swagger-ui/** everybody
             GET    /q/dev-ui/** everybody
             GET    /q/metrics viewer all-fleets
@@ -190,6 +191,7 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/summary viewer
             GET    /api/v1/fleets/{fleet}/calendar.ics viewer
             GET    /api/v1/fleets/{fleet}/metrics viewer
+            GET    /api/v1/metrics viewer all-fleets
             GET    /api/v1/fleets/{fleet}/slots viewer
             PUT    /api/v1/fleets/{fleet}/slots/{machine} operator,node
             DELETE /api/v1/fleets/{fleet}/slots/{machine} operator,node

@@ -1,6 +1,7 @@
 package io.hotfleet.rest;
 
 import io.hotfleet.access.Caller;
+import io.hotfleet.access.Role;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
@@ -36,6 +37,21 @@ public class CurrentCaller {
     public Optional<Set<String>> onlyFleets() {
         Caller caller = get();
         return caller.seesAll() ? Optional.empty() : Optional.of(caller.fleets());
+    }
+
+    /// Real machines' history and enrolments cannot be made again.
+    ///
+    /// @throws ProblemException unless the caller is an administrator of the fleet
+    public void requireRightToDeleteReal(FleetId fleet) {
+        boolean administers = authenticated()
+                .map(caller -> caller.has(Role.ADMIN)
+                        && caller.actingAs(Set.of(Role.ADMIN)).sees(fleet.value()))
+                .orElse(true);
+        if (!administers) {
+            throw new ProblemException(
+                    ProblemType.FORBIDDEN,
+                    "Only an administrator can delete fleet '%s', because it is not simulated.".formatted(fleet));
+        }
     }
 
     /// Empty where no token is asked for.

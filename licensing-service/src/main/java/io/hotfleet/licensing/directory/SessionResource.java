@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.directory;
 
-import io.hotfleet.access.DirectorySession;
+import io.hotfleet.access.ConsoleSession;
 import io.hotfleet.access.Role;
 import io.hotfleet.postgres.audit.AuditTrail;
 import io.hotfleet.postgres.audit.AuditedRequest;
@@ -34,12 +34,19 @@ class SessionResource {
     private static final int TEXT_CHARS_MAX = 256;
 
     private final Sessions sessions;
+    private final TokenSessions tokenSessions;
     private final SessionStore store;
     private final AuditTrail trail;
     private final CurrentCaller caller;
 
-    SessionResource(Sessions sessions, SessionStore store, AuditTrail trail, CurrentCaller caller) {
+    SessionResource(
+            Sessions sessions,
+            TokenSessions tokenSessions,
+            SessionStore store,
+            AuditTrail trail,
+            CurrentCaller caller) {
         this.sessions = sessions;
+        this.tokenSessions = tokenSessions;
         this.store = store;
         this.trail = trail;
         this.caller = caller;
@@ -65,7 +72,7 @@ class SessionResource {
     @APIResponse(responseCode = "401", description = "The directory did not accept the user name and password")
     @APIResponse(responseCode = "403", description = "None of the user's groups has a grant")
     @APIResponse(responseCode = "429", description = "Too many attempts have failed for the account or address")
-    public DirectorySession begin(Credentials credentials) {
+    public ConsoleSession begin(Credentials credentials) {
         return sessions.begin(credentials.user().strip(), credentials.password(), trail.request());
     }
 
@@ -73,26 +80,30 @@ class SessionResource {
     @Path("sessions/current/token")
     @Operation(
             summary = "Get a token for a session",
-            description = "Send the session's secret as the bearer token. The account is rechecked, and the token is"
-                    + " valid in all services for at most 10 minutes.")
-    public DirectorySession.Token token(@RestHeader(HttpHeaders.AUTHORIZATION) @Nullable String authorization) {
-        return sessions.token(secret(authorization));
+            description = "Send the session's secret as the bearer token. With Active Directory, the account is"
+                    + " rechecked, and the token is valid for at most 10 minutes. Any other session returns the token"
+                    + " that began it.")
+    public ConsoleSession.Token token(@RestHeader(HttpHeaders.AUTHORIZATION) @Nullable String authorization) {
+        String secret = secret(authorization);
+        return tokenSessions.token(secret).orElseGet(() -> sessions.token(secret));
     }
 
     @DELETE
     @Path("sessions/current")
     @Operation(summary = "End a session", description = "Send the session's secret as the bearer token.")
     public void end(@RestHeader(HttpHeaders.AUTHORIZATION) @Nullable String authorization) {
-        store.remove(secret(authorization));
+        String secret = secret(authorization);
+        tokenSessions.end(secret);
+        store.remove(secret);
     }
 
     @POST
     @Path("sign-ins")
     @Operation(
-            summary = "Record a sign-in with a token or link",
+            summary = "Begin a session with a token or link",
             description = "The console calls this. The audit trail gets one entry for each token and address.")
-    @APIResponse(responseCode = "204", description = "The sign-in is in the audit trail")
-    public void record(@RestHeader(HttpHeaders.AUTHORIZATION) @Nullable String authorization) {
+    @APIResponse(responseCode = "200", description = "The session's secret")
+    public ConsoleSession record(@RestHeader(HttpHeaders.AUTHORIZATION) @Nullable String authorization) {
         AuditedRequest request = trail.request();
         List<String> roles =
                 caller.get().roles().stream().map(Role::word).sorted().toList();
@@ -101,10 +112,11 @@ class SessionResource {
         if (store.addToken(claims, roles, request)) {
             Log.infof("Signed in %s from %s with a token or link", request.caller(), request.address());
         }
+        return tokenSessions.begin(String.valueOf(authorization).replaceFirst("^(?i)" + SCHEME, ""), request.caller());
     }
 
     private static String secret(@Nullable String authorization) {
-        if (authorization == null || !authorization.startsWith(SCHEME + DirectorySession.PREFIX)) {
+        if (authorization == null || !authorization.startsWith(SCHEME + ConsoleSession.PREFIX)) {
             throw Sessions.ended();
         }
         return authorization.substring(SCHEME.length());

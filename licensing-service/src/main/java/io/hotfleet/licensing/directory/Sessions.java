@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.directory;
 
-import io.hotfleet.access.DirectorySession;
+import io.hotfleet.access.ConsoleSession;
 import io.hotfleet.access.Grants;
 import io.hotfleet.licensing.directory.Attempts.Limit;
 import io.hotfleet.licensing.directory.SessionStore.Session;
@@ -65,7 +65,7 @@ class Sessions {
         this.clock = clock;
     }
 
-    DirectorySession begin(String user, String password, AuditedRequest request) {
+    ConsoleSession begin(String user, String password, AuditedRequest request) {
         Directory directory = directory();
         Limit address = Limit.ofAddress(request.address());
         attempts.count(address);
@@ -87,10 +87,10 @@ class Sessions {
             throw new ProblemException(ProblemType.FORBIDDEN, "None of the user's groups has a grant in Hotfleet.");
         }
         attempts.refund(address);
-        String secret = DirectorySession.PREFIX + Base64Url.encode(ByteUtil.randomBytes(SECRET_BYTES));
+        String secret = newSecret();
         store.add(secret, account, request.by(subject));
         Log.infof("Signed in %s from %s", subject, request.address());
-        return new DirectorySession(secret);
+        return new ConsoleSession(secret);
     }
 
     /// An unknown name is not logged, because it may be a password.
@@ -119,15 +119,15 @@ class Sessions {
                 .map(refusal -> "for %s, %s%s".formatted(account.name(), refusal.reason(), remark));
     }
 
-    DirectorySession.Token token(String secret) {
-        Accounts accounts = directory().accounts();
+    ConsoleSession.Token token(String secret) {
         Instant now = clock.instant();
         Session session = store.find(secret, now).orElseThrow(Sessions::ended);
-        if (!now.isBefore(session.checkedAt().plus(DirectorySession.RECHECK_AFTER))) {
+        Accounts accounts = directory().accounts();
+        if (!now.isBefore(session.checkedAt().plus(ConsoleSession.RECHECK_AFTER))) {
             session = recheck(accounts, secret, session, now);
         }
         Instant end = Collections.min(List.of(session.checkedAt().plus(UNCHECKED_MAX), session.end()));
-        return new DirectorySession.Token(
+        return new ConsoleSession.Token(
                 keys.directoryToken(session.sid(), session.name(), session.groups(), end),
                 Duration.between(now, end).toSeconds());
     }
@@ -165,6 +165,10 @@ class Sessions {
     private Directory directory() {
         return configured.orElseThrow(
                 () -> refused("Sign-in with Active Directory is not configured (docs/access.md)."));
+    }
+
+    static String newSecret() {
+        return ConsoleSession.PREFIX + Base64Url.encode(ByteUtil.randomBytes(SECRET_BYTES));
     }
 
     static ProblemException ended() {

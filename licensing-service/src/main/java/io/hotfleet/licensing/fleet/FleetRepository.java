@@ -65,11 +65,17 @@ class FleetRepository implements PanacheRepositoryBase<StoredFleet, String> {
     }
 
     /// All that is known of the fleet goes with it; no-op when it is gone.
-    Uni<Void> remove(FleetId id, String ifMatch) {
+    /// @param ifReal runs before a real fleet is deleted, and may refuse that
+    Uni<Void> remove(FleetId id, String ifMatch, Runnable ifReal) {
         return Panache.withTransaction(() -> findById(id.value(), LockModeType.PESSIMISTIC_WRITE)
                 .onItem()
                 .ifNotNull()
-                .invoke(found -> Versioned.require(ifMatch, found.version))
+                .invoke(found -> {
+                    if (!found.simulated) {
+                        ifReal.run();
+                    }
+                    Versioned.require(ifMatch, found.version);
+                })
                 .onItem()
                 .ifNotNull()
                 .call(this::delete)

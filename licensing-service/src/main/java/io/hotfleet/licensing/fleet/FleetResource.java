@@ -78,11 +78,12 @@ class FleetResource {
     @Path("{fleet}")
     @Operation(
             summary = "Delete a fleet and all its data",
-            description = "Returns 204 even if the fleet does not exist. Supports `If-Match`.")
+            description = "Returns 204 even if the fleet does not exist. Supports `If-Match`. Only an administrator"
+                    + " can delete a real fleet.")
     @APIResponse(responseCode = "204", description = "Gone")
     @APIResponse(responseCode = "412", description = "The fleet has changed since the version in If-Match")
     public Uni<Void> delete(@PathParam("fleet") FleetId id, @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch) {
-        return fleets.remove(id, ifMatch);
+        return fleets.remove(id, ifMatch, () -> caller.requireRightToDeleteReal(id));
     }
 
     private static RestResponse<FleetDefinition> answer(FleetRepository.SetUp set, FleetDefinition wanted) {

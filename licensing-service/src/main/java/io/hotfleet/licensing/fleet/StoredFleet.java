@@ -30,6 +30,9 @@ class StoredFleet {
 
     Double factor;
 
+    @Column(insertable = false, updatable = false)
+    boolean simulated;
+
     @Version
     int version;
 

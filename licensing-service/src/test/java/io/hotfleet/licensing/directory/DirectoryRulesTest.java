@@ -3,7 +3,7 @@ package io.hotfleet.licensing.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hotfleet.access.DirectorySession;
+import io.hotfleet.access.ConsoleSession;
 import io.hotfleet.licensing.directory.Attempts.Limit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,7 +94,7 @@ class DirectoryRulesTest {
 
     @Test
     void accessEndsWithinFifteenMinutesOfTheLastCheck() {
-        assertThat(Sessions.UNCHECKED_MAX.plus(DirectorySession.RECHECK_AFTER)).isLessThan(Duration.ofMinutes(14));
+        assertThat(Sessions.UNCHECKED_MAX.plus(ConsoleSession.RECHECK_AFTER)).isLessThan(Duration.ofMinutes(14));
     }
 
     private Controllers controllers(String url, String password, Optional<Path> caFile) throws IOException {

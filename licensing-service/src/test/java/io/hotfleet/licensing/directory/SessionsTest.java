@@ -12,6 +12,7 @@ import io.hotfleet.licensing.directory.Attempts.Limit;
 import io.hotfleet.postgres.audit.AuditedRequest;
 import io.hotfleet.rest.ProblemException;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,6 +75,35 @@ class SessionsTest {
     }
 
     @Test
+    void aSessionReturnsItsTokenUntilItIsEndedOrExpires() {
+        String ended = beginWith("a.ended.signature");
+        String expiring = beginWith("a.expiring.signature");
+        assertThat(ended).startsWith("Bearer hfs_").doesNotContain("ended");
+        assertThat(exchange(ended).<String>path("accessToken")).isEqualTo("a.ended.signature");
+
+        given().header("Authorization", ended)
+                .delete("/api/v1/sessions/current")
+                .then()
+                .statusCode(204);
+
+        assertThat(exchange(ended).statusCode()).isEqualTo(401);
+        assertThat(exchange(expiring).statusCode()).isEqualTo(200);
+        MovableClock.advance(SessionStore.LIFETIME);
+        assertThat(exchange(expiring).statusCode()).isEqualTo(401);
+    }
+
+    private static String beginWith(String token) {
+        return "Bearer "
+                + given().header("Authorization", "Bearer " + token)
+                        .post("/api/v1/sign-ins")
+                        .<String>path("secret");
+    }
+
+    private static Response exchange(String secret) {
+        return given().header("Authorization", secret).post("/api/v1/sessions/current/token");
+    }
+
+    @Test
     void aSignInWithATokenIsAuditedOnce() {
         long before = Rest.get("/api/v1/audit/head").getLong("number");
 
@@ -81,7 +111,7 @@ class SessionsTest {
             given().header("Authorization", "Bearer " + token)
                     .post("/api/v1/sign-ins")
                     .then()
-                    .statusCode(204);
+                    .statusCode(200);
         }
 
         assertThat(Rest.get("/api/v1/audit?after=" + before).<String>getList("items.event.operation"))

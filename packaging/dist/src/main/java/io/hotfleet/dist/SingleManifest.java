@@ -52,7 +52,12 @@ final class SingleManifest {
             objects.addAll(Files.isDirectory(path) ? build(path, new ArrayList<>()) : read(path));
         }
         for (JsonNode generator : kustomization.path("configMapGenerator")) {
-            objects.add(configMap(folder, generator));
+            ObjectNode map = configMap(folder, generator);
+            if (generator.path("behavior").asText().equals("merge")) {
+                mergeInto(objects, map);
+            } else {
+                objects.add(map);
+            }
         }
         for (JsonNode component : kustomization.path("components")) {
             build(folder.resolve(component.asText()), objects);
@@ -91,7 +96,20 @@ final class SingleManifest {
                 data.put(pair[0], pair[1]);
             }
         }
+        for (JsonNode file : generator.path("files")) {
+            data.put(file.asText(), Files.readString(folder.resolve(file.asText())));
+        }
         return map;
+    }
+
+    private static void mergeInto(List<ObjectNode> objects, ObjectNode map) {
+        objects.stream()
+                .filter(object -> object.path("kind").equals(map.path("kind"))
+                        && object.at("/metadata/name").equals(map.at("/metadata/name")))
+                .findFirst()
+                .orElseThrow()
+                .withObjectProperty("data")
+                .setAll(map.withObjectProperty("data"));
     }
 
     private static void rename(ObjectNode container, JsonNode image) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,8 +34,21 @@ class KubernetesPackagesTest {
 
         assertThat(manifest.lines().filter(line -> line.startsWith("kind:"))).startsWith("kind: \"Namespace\"");
         assertThat(manifest.lines().map(String::strip).filter(line -> line.startsWith("image:")))
-                .hasSize(6)
+                .hasSize(7)
                 .allMatch(line -> line.matches("image: \"(hotfleet/[a-z-]+|postgres):[\\d.]+\""));
+    }
+
+    @Test
+    void aComponentAddsToTheSettingsInsteadOfReplacingThem() throws IOException {
+        List<String> documents =
+                List.of(SingleManifest.of(CHECKOUT.resolve("k8s")).split("(?m)^---"));
+
+        assertThat(documents)
+                .filteredOn(document -> document.contains("HOTFLEET_DB_SSL_MODE"))
+                .singleElement()
+                .asString()
+                .contains("HOTFLEET_DB_HOST");
+        assertThat(documents).anyMatch(document -> document.contains("pg_dump"));
     }
 
     @Test

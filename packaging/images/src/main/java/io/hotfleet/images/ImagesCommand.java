@@ -76,6 +76,12 @@ public final class ImagesCommand implements Callable<Integer> {
     private boolean postgres;
 
     @Option(
+            names = "--postgres-clients",
+            paramLabel = "FOLDER",
+            description = "add pg_dump, pg_restore and psql from this folder to that image, for its backups")
+    private Path postgresClients;
+
+    @Option(
             names = "--patroni",
             paramLabel = "FOLDER",
             description = "also build PostgreSQL with Patroni from this conda environment, for the scenario failover")
@@ -100,7 +106,7 @@ public final class ImagesCommand implements Callable<Integer> {
             all.add(images.service(StagedService.of(Service.CONSOLE.module(), checkout, work), false));
         }
         if (postgres) {
-            all.add(PostgresImage.of(work));
+            all.add(PostgresImage.of(work, postgresClients));
         }
         if (replicated != null) {
             all.add(replicated.image(work));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.filter.FastPath;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.virtual.threads.VirtualThreads;
@@ -22,6 +23,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -36,6 +38,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @NonBlocking
 class HeartbeatResource {
     private static final int NAME_CHARACTERS_MAX = 255;
+    private static final String LAST_COMMAND = "Hotfleet-Last-Command";
 
     private final LiveFleetService service;
     private final Restores restores;
@@ -76,7 +79,8 @@ class HeartbeatResource {
                     + " has an open command or a slot. If a machine is unknown, the others are recorded and the"
                     + " response is 422 with its name. After an OFFLINE report, a heartbeat counts only if its `seq`"
                     + " is at least that report's or, without `seq`, if it arrives more than `heartbeatSeconds`"
-                    + " later.")
+                    + " later. The header `Hotfleet-Last-Command` may state the highest command id that the agent"
+                    + " has received. If the database has not issued it, the fleet is paused as after a restore.")
     public Uni<Heard> heartbeats(
             @PathParam("fleet") FleetId fleet, @NotNull List<Beat> beats, @Context RoutingContext http) {
         return Uni.createFrom().completionStage(note(new FleetCall(fleet, http), beats));
@@ -85,15 +89,32 @@ class HeartbeatResource {
     private CompletionStage<Heard> note(FleetCall call, List<Beat> beats) {
         List<String> machines = machines(beats);
         call.requireMachines(beats, Beat::machine);
-        return service.heardAtOnce(call.fleet(), machines, beats)
-                ? CompletableFuture.completedFuture(heard(call.fleet(), machines))
-                : CompletableFuture.supplyAsync(
-                        () -> new Heard(service.heard(call.fleet(), machines, beats), restores.mark(), null), threads);
+        FleetId fleet = call.fleet();
+        long seen = lastCommand(call);
+        Optional<Restores.Position> known = restores.known(fleet, seen);
+        if (known.isPresent() && service.heardAtOnce(fleet, machines, beats)) {
+            return CompletableFuture.completedFuture(heard(fleet, machines, known.get()));
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    Restores.Position position = known.orElseGet(() -> restores.check(fleet, seen));
+                    return new Heard(service.heard(fleet, machines, beats), position.mark(), null);
+                },
+                threads);
     }
 
-    private Heard heard(FleetId fleet, List<String> machines) {
+    private static long lastCommand(FleetCall call) {
+        String stated = call.http().request().getHeader(LAST_COMMAND);
+        try {
+            return stated == null ? 0 : Long.parseLong(stated);
+        } catch (NumberFormatException e) {
+            throw ProblemException.invalid(LAST_COMMAND, "must be the id of a command");
+        }
+    }
+
+    private Heard heard(FleetId fleet, List<String> machines, Restores.Position position) {
         boolean isIdle = machines.size() == 1 && idle.isIdle(fleet, machines.getFirst());
-        return new Heard(machines.size(), restores.mark(), isIdle ? true : null);
+        return new Heard(machines.size(), position.mark(), isIdle ? true : null);
     }
 
     /// Checked by hand: looking the constraints up would take longer than all the rest.

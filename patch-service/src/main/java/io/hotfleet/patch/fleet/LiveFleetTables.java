@@ -70,6 +70,13 @@ public final class LiveFleetTables {
                 > 0;
     }
 
+    /// In the order in which fleets are locked.
+    public static List<FleetId> realFleets(Transaction transaction) {
+        return transaction.list(
+                "select f.id from fleet f join live_fleet l using (fleet) where not l.simulated order by f.fleet",
+                row -> new FleetId(row.getString(0)));
+    }
+
     public static void markSimulated(Transaction transaction, int fleet) {
         transaction.write("update live_fleet set simulated = true where fleet = $1", fleet);
     }

@@ -17,9 +17,9 @@ import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.progress.MachineConcern.ConcernKind;
 import io.hotfleet.postgres.Sql;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
-import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.vertx.sqlclient.Row;
 import java.util.HashMap;
 import java.util.List;
@@ -170,8 +170,8 @@ final class FleetGauges {
         this.fleet = Tags.of("fleet", in.row().id().value());
     }
 
-    @SuppressWarnings("deprecation") // it is the registry that Quarkus brings
-    String scrape(Concerns concerns, List<Problem> problems) {
+    /// @return the registry
+    MeterRegistry register(Concerns concerns, List<Problem> problems, MeterRegistry registry) {
         for (ProblemKind kind : ProblemKind.values()) {
             LongSummaryStatistics starts = problems.stream()
                     .filter(one -> one.kind() == kind)
@@ -197,12 +197,11 @@ final class FleetGauges {
         values.put(
                 new Series("entitlement_renewal_failing", fleet),
                 renewal.state().isFailure() ? 1.0 : 0.0);
-        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(_ -> null);
         values.forEach((series, value) -> Gauge.builder("hotfleet_" + series.name(), () -> value)
                 .description(series.help())
                 .tags(series.tags())
                 .register(registry));
-        return registry.scrape();
+        return registry;
     }
 
     private void add(Concerns concerns) {

@@ -1,9 +1,5 @@
 package io.hotfleet.patch.outcome;
 
-import io.hotfleet.patch.fleet.LiveFleets;
-import io.hotfleet.patch.problem.ProblemLists;
-import io.hotfleet.patch.rollout.Concerns;
-import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -11,7 +7,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -21,12 +16,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RunOnVirtualThread
 class GaugeResource {
 
-    private final LiveFleets fleets;
-    private final ProblemLists lists;
+    private final GaugeScrapes scrapes;
 
-    GaugeResource(LiveFleets fleets, ProblemLists lists) {
-        this.lists = lists;
-        this.fleets = fleets;
+    GaugeResource(GaugeScrapes scrapes) {
+        this.scrapes = scrapes;
     }
 
     @GET
@@ -34,8 +27,6 @@ class GaugeResource {
             summary = "Return a live fleet's gauges in Prometheus format",
             description = "Each request reads all machines, so scrape a large fleet at most once a minute.")
     public String scrape(@PathParam("fleet") FleetId fleet) {
-        Concerns concerns = fleets.read(fleet, in -> Concerns.recent(in, null));
-        List<Problem> problems = fleets.read(fleet, lists::current);
-        return fleets.scan(fleet, in -> new FleetGauges(in).scrape(concerns, problems));
+        return scrapes.of(fleet);
     }
 }

@@ -26,7 +26,9 @@ record JiraProbe(Jira jira) {
     private static final int FIELDS_MAX = 200;
 
     void run(Prober prober) {
-        prober.signIn("Cloud takes 'Basic' with the Base64 of EMAIL:TOKEN, and Data Center 'Bearer TOKEN'.", () -> {
+        String advice = "Cloud takes 'Basic' with the Base64 of EMAIL:TOKEN, and Data Center 'Bearer TOKEN'."
+                + " A token with scopes needs the url https://api.atlassian.com/ex/jira/CLOUD_ID.";
+        prober.signIn(advice, () -> {
             // Other paths treat wrong credentials as an anonymous user.
             get("myself");
             return ProbeCheck.pass(Prober.SIGN_IN, "Jira accepts the credentials.");

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.Restores;
 import io.hotfleet.patch.testing.Api;
-import io.hotfleet.postgres.Statements;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,16 +26,6 @@ class RelatedMachinesRestoreTest extends LiveTest {
 
     @Inject
     Restores restores;
-
-    @Inject
-    Statements sql;
-
-    /// Other tests get heartbeat responses without a restore.
-    @AfterEach
-    void forgetRestores() {
-        sql.query("delete from restore");
-        restores.readMark();
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"witness", "group"})

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.fleet.Restores;
 import io.hotfleet.patch.testing.Api;
-import io.hotfleet.postgres.Statements;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,15 +22,6 @@ class RequestTest extends OwnCatalogueTest {
 
     @Inject
     Restores restores;
-
-    @Inject
-    Statements sql;
-
-    @AfterEach
-    void forgetRestores() {
-        sql.query("delete from restore");
-        restores.readMark();
-    }
 
     /// Without an entitlement, the machine gets no update.
     @BeforeEach

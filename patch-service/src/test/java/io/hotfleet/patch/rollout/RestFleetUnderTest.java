@@ -81,8 +81,6 @@ final class RestFleetUnderTest implements FleetUnderTest {
     void delete() {
         clock.thaw();
         driver.remove();
-        fleets.database().inTransaction(sql -> sql.rows("delete from restore"));
-        bean(Restores.class).readMark();
         imported.reversed()
                 .forEach(release -> Api.call("DELETE", "releases/" + release.product() + "/" + release.kb(), null)
                         .ok());

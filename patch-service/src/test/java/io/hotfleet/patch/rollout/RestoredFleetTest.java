@@ -6,14 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.fleet.Restores;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.patch.testing.Seeds;
-import io.hotfleet.postgres.Statements;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,16 +27,6 @@ class RestoredFleetTest extends LiveTest {
 
     @Inject
     Restores restores;
-
-    @Inject
-    Statements sql;
-
-    /// Other tests get heartbeat responses without a restore.
-    @AfterEach
-    void forgetRestores() {
-        sql.query("delete from restore");
-        restores.readMark();
-    }
 
     @Test
     void theFleetWaitsForEveryMachineAndRepeatsNothing() {
@@ -167,6 +155,42 @@ class RestoredFleetTest extends LiveTest {
 
         restore();
         assertThat(mark()).isNotEqualTo(mark);
+    }
+
+    @Test
+    void anAgentThatKnowsALaterCommandPausesItsFleetOnce() {
+        inJanuary("{}").machines(null, List.of("a"));
+        settle(Duration.ZERO);
+        long issued = fleet.commands().getFirst().get("id").asLong();
+        assertThat(markAfterCommand(issued)).isEmpty();
+        assertThat(markAfterCommand(Long.MAX_VALUE))
+                .as("an id that cannot be true")
+                .isEmpty();
+        assertThat(view().has("paused")).isFalse();
+
+        String mark = markAfterCommand(issued + 1);
+
+        assertThat(mark).isNotEmpty().isEqualTo(mark());
+        assertThat(view().at("/paused/reason").asText()).startsWith("restored from a backup");
+        assertThat(fleet.open()).isEmpty();
+        states("a", DECEMBER_BUILD);
+        resume();
+        assertThat(markAfterCommand(issued + 1)).isEqualTo(mark);
+        assertThat(fleet.open()).hasSize(1);
+    }
+
+    private String markAfterCommand(long id) {
+        String beat = "[{\"machine\": \"a\"}]";
+        return Api.call(
+                        "POST",
+                        fleet.path("/heartbeats"),
+                        "application/json",
+                        beat,
+                        "Hotfleet-Last-Command",
+                        Long.toString(id))
+                .ok()
+                .path("restore")
+                .asText();
     }
 
     @Test

@@ -98,23 +98,18 @@ class StoredMachinesTest extends OwnCatalogueTest {
         inFebruary("").machines(null, List.of("a")).entitled(List.of("a"));
         settle(Duration.ZERO);
         clock.move(MINUTES);
-        try {
-            restores.notice(UUID.randomUUID().toString());
-            assertThat(Api.get(fleet.path("")).has("paused")).isTrue();
+        restores.notice(UUID.randomUUID().toString());
+        assertThat(Api.get(fleet.path("")).has("paused")).isTrue();
 
-            fleet.report("a", Map.of("outcome", "ONLINE", "kb", "KB9000201", "state", "present; build 26100.33900"));
-            settle(MINUTES);
-            assertThat(Api.get(fleet.path("")).has("paused")).isTrue();
-            Api.post(fleet.path("/resume"), "").ok();
-            settle(MINUTES);
+        fleet.report("a", Map.of("outcome", "ONLINE", "kb", "KB9000201", "state", "present; build 26100.33900"));
+        settle(MINUTES);
+        assertThat(Api.get(fleet.path("")).has("paused")).isTrue();
+        Api.post(fleet.path("/resume"), "").ok();
+        settle(MINUTES);
 
-            assertThat(Api.get(fleet.path("")).has("paused")).isFalse();
-            assertThat(fleet.machines().findValuesAsText("kb")).containsExactly("KB9000201");
-            assertThat(fleet.open()).isEmpty();
-        } finally {
-            sql.query("delete from restore");
-            restores.readMark();
-        }
+        assertThat(Api.get(fleet.path("")).has("paused")).isFalse();
+        assertThat(fleet.machines().findValuesAsText("kb")).containsExactly("KB9000201");
+        assertThat(fleet.open()).isEmpty();
     }
 
     private void add(String prefix, int count) {

@@ -53,7 +53,7 @@ public final class Api {
                 "uninstall, uninstall-cumulative");
     }
 
-    private static Answer call(String method, String path, String type, String body, String... headers) {
+    public static Answer call(String method, String path, String type, String body, String... headers) {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:%d/api/v1/%s".formatted(RestAssured.port, path)))
                 .headers(Stream.concat(Stream.of("Content-Type", type), Stream.of(headers))

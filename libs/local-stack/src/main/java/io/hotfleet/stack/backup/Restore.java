@@ -66,7 +66,12 @@ public record Restore(Home home) {
             }
             Optional<Path> key = ServerSettings.read(home).path(ServerSetting.BACKUP_KEY);
             List<String> changed = changedSettings(files);
+            Revocations revocations = new Revocations(home);
+            boolean keepsRevocations = revocations.keepIn(files);
             directory.replaceWith(database, () -> install(files, version));
+            if (!keepsRevocations) {
+                revocations.listValidTokens(progress);
+            }
             // A backup from before the key was set, or changed, must not decide who can read the next ones.
             key.ifPresent(file -> ServerSettings.read(home)
                     .with(Map.of(ServerSetting.BACKUP_KEY, file.toString()))

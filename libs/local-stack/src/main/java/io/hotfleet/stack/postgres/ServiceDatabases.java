@@ -78,6 +78,17 @@ public final class ServiceDatabases {
         }
     }
 
+    /// Whether patch-service has a fleet that is not simulated.
+    public static boolean hasRealFleet(DatabaseAddress admin) {
+        try (Connection connection = admin.connect(Service.PATCH.database());
+                Statement statement = connection.createStatement();
+                ResultSet fleets = statement.executeQuery("select from live_fleet where not simulated limit 1")) {
+            return fleets.next();
+        } catch (SQLException e) {
+            throw Failure.of("cannot read the fleets on " + admin.shown(), e);
+        }
+    }
+
     private static boolean mayMakeRoles(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(

@@ -15,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -31,8 +32,10 @@ public record BackupSchedule(Path folder, Duration interval, int keep, Optional<
     /// What a backup must leave free, because the database may be on the same disk.
     private static final long RESERVE_BYTES = 128L << 20;
 
-    public static Optional<BackupSchedule> of(Home home, ServerSettings settings) {
-        return settings.interval(ServerSetting.BACKUP_EVERY)
+    /// @param isWorthSaving whether the data gets a daily backup if no interval is stated
+    public static Optional<BackupSchedule> of(Home home, ServerSettings settings, BooleanSupplier isWorthSaving) {
+        boolean isDaily = settings.get(ServerSetting.BACKUP_EVERY).isEmpty() && isWorthSaving.getAsBoolean();
+        return (isDaily ? Optional.of(Duration.ofDays(1)) : settings.interval(ServerSetting.BACKUP_EVERY))
                 .map(interval -> new BackupSchedule(
                         settings.path(ServerSetting.BACKUP_FOLDER)
                                 .orElse(home.folder().resolve("backups")),

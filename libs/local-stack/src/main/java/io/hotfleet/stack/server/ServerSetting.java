@@ -32,10 +32,9 @@ public enum ServerSetting {
     /// The setting without which this one has no effect.
     Optional<ServerSetting> parent() {
         return switch (this) {
-            case URL, BACKUP_EVERY, BACKUP_KEY, IMPORT_EVERY -> Optional.empty();
+            case URL, BACKUP_EVERY, BACKUP_FOLDER, BACKUP_KEEP, BACKUP_KEY, IMPORT_EVERY -> Optional.empty();
             case TLS_CERT -> Optional.of(URL);
             case TLS_KEY, TLS_PASSWORD_FILE, TLS_CA -> Optional.of(TLS_CERT);
-            case BACKUP_FOLDER, BACKUP_KEEP -> Optional.of(BACKUP_EVERY);
         };
     }
 

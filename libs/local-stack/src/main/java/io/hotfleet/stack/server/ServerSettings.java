@@ -53,7 +53,8 @@ public record ServerSettings(Map<ServerSetting, String> values) {
         }
     }
 
-    /// `off` removes a setting and those that depend on it. Another certificate file also replaces its companions.
+    /// `off` removes a setting and those that depend on it. For the interval of backups, which has a default, `off` is
+    /// saved instead. Another certificate file also replaces its companions.
     ///
     /// @throws Failure if a value is invalid, or would have no effect
     public ServerSettings with(Map<ServerSetting, String> options) {
@@ -69,6 +70,8 @@ public record ServerSettings(Map<ServerSetting, String> values) {
                 if (missing.isEmpty() && !ofEarlierCertificate) {
                     get(setting).ifPresent(value -> next.put(setting, value));
                 }
+            } else if (given.equals(OFF) && setting == ServerSetting.BACKUP_EVERY) {
+                next.put(setting, OFF);
             } else if (!given.equals(OFF)) {
                 if (missing.isPresent()) {
                     throw Failure.badInput("--%s requires --%s"
@@ -89,7 +92,7 @@ public record ServerSettings(Map<ServerSetting, String> values) {
     }
 
     public Optional<Duration> interval(ServerSetting setting) {
-        return get(setting).map(ServerSetting::interval);
+        return get(setting).filter(value -> !value.equals(OFF)).map(ServerSetting::interval);
     }
 
     Optional<String> get(ServerSetting setting) {

@@ -250,6 +250,11 @@ final class Members {
         return shown && hasBeenReady && !stopping;
     }
 
+    /// Empty while it does not run, and if the stack uses another server.
+    Optional<DatabaseAddress> includedDatabase() {
+        return runs(PostgresServer.NAME) ? Optional.of(PostgresServer.admin(home, ports.database())) : Optional.empty();
+    }
+
     ServerSettings settings() {
         return settings;
     }

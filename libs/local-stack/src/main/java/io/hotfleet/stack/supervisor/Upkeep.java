@@ -2,6 +2,7 @@ package io.hotfleet.stack.supervisor;
 
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
+import io.hotfleet.stack.postgres.ServiceDatabases;
 import io.hotfleet.stack.process.LogFiles;
 import io.hotfleet.stack.server.BackupSchedule;
 import io.hotfleet.stack.supervisor.Problems.Topic;
@@ -28,6 +29,7 @@ final class Upkeep {
     private final ScheduledExecutorService jobs = Executors.newScheduledThreadPool(6);
     private Optional<BackupSchedule> failedSchedule = Optional.empty();
     private long failedNanos;
+    private boolean hasHadRealFleet;
 
     Upkeep(Home home, Members members, Leases leases, StartCaches caches) {
         this.home = home;
@@ -80,11 +82,14 @@ final class Upkeep {
     }
 
     private void backUp() {
-        Optional<BackupSchedule> schedule = BackupSchedule.of(home, members.settings());
+        if (!members.isServing()) {
+            return;
+        }
+        Optional<BackupSchedule> schedule = BackupSchedule.of(home, members.settings(), this::hasHadRealFleet);
         boolean failedRecently = schedule.isPresent()
                 && schedule.equals(failedSchedule)
                 && System.nanoTime() - failedNanos < BACKUP_RETRY.toNanos();
-        if (!members.isServing() || failedRecently) {
+        if (failedRecently) {
             return;
         }
         try {
@@ -101,6 +106,15 @@ final class Upkeep {
                             Topic.BACKUP,
                             Optional.of("the scheduled backup failed and will be retried: " + e.getMessage()));
         }
+    }
+
+    /// Simulations can be run again, so a stack that has only those is not backed up unless somebody asks for it.
+    private boolean hasHadRealFleet() {
+        hasHadRealFleet = hasHadRealFleet
+                || members.includedDatabase()
+                        .filter(ServiceDatabases::hasRealFleet)
+                        .isPresent();
+        return hasHadRealFleet;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The job logs its own failures.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.Home;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +38,19 @@ class BackupScheduleTest {
                         "scheduled-20270103T020000Z.zip",
                         "scheduled-20270104T020000Z.zip",
                         "scheduled-20990101T000000Z.zip");
+    }
+
+    @Test
+    void aRealFleetIsBackedUpDailyUnlessThatIsTurnedOff() {
+        Home home = new Home(folder, folder);
+        ServerSettings three = ServerSettings.NONE.with(Map.of(ServerSetting.BACKUP_KEEP, "3"));
+        three.with(Map.of(ServerSetting.BACKUP_EVERY, "off")).save(home);
+
+        assertThat(BackupSchedule.of(home, three, () -> false)).isEmpty();
+        assertThat(BackupSchedule.of(home, three, () -> true))
+                .contains(new BackupSchedule(folder.resolve("backups"), Duration.ofDays(1), 3, Optional.empty()));
+        assertThat(BackupSchedule.of(home, ServerSettings.read(home), () -> true))
+                .isEmpty();
     }
 
     @Test

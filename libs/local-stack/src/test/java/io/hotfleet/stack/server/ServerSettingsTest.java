@@ -67,7 +67,7 @@ class ServerSettingsTest {
         "URL, https://me@localhost, an https address",
         "URL, https://localhost:70000, 1 to 65535",
         "TLS_CERT, a.crt, --tls-cert requires --url",
-        "BACKUP_KEEP, 3, --backup-keep requires --backup-every",
+        "BACKUP_KEEP, 0, from 1 to 999",
         "BACKUP_EVERY, daily, 6h or 1d",
         "IMPORT_EVERY, 14m, at least 15 minutes"
     })

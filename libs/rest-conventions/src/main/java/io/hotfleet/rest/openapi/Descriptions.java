@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 @RegisterResources(globs = {"common-descriptions.properties", "descriptions.properties"})
 @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public final class Descriptions implements OASFilter {
-    private static final String INTERNAL = "internal";
+    static final String INTERNAL = "internal";
 
     @Override
     public void filterOpenAPI(OpenAPI api) {

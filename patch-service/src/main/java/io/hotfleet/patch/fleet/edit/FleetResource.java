@@ -120,11 +120,11 @@ class FleetResource {
     @Audited("fleet")
     @Operation(
             summary = "Delete a fleet and all its data",
-            description =
-                    "Also succeeds if the fleet does not exist. A simulated fleet is deleted from all three"
-                            + " services. A real fleet's machines, keys and costs stay in licensing-service until you delete it there.")
+            description = "Also succeeds if the fleet does not exist. A simulated fleet is deleted from all three"
+                    + " services. A real fleet's machines, keys and costs stay in licensing-service until you delete it there."
+                    + " Only an administrator can delete a real fleet.")
     public void delete(@PathParam("fleet") FleetId fleet, @Context HttpHeaders headers) {
-        if (!service.delete(fleet)) {
+        if (!service.delete(fleet, () -> caller.requireRightToDeleteReal(fleet))) {
             return;
         }
         try {

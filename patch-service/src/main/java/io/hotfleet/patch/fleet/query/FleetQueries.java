@@ -69,7 +69,8 @@ public class FleetQueries {
     /// One name or any is a range of the index, also in a plan that is made before the parameters are known.
     private static final String ANY_MACHINES = """
             select m.name, m.machine, m.product, n.kb, n.baseline, n.on_track, n.online, n.seq, n.restarts, n.hotpatches,
-              n.down_seconds, n.vbs, n.hooks, n.patch_kib, n.retained_kib
+              n.down_seconds, n.vbs, n.hooks, n.patch_kib, n.retained_kib,
+              (select simulated from live_fleet where fleet = $1) as simulated
             from machine m join node n using (fleet, machine)
             where m.fleet = $1 and m.name > $2 and m.name between coalesce($4, '') and coalesce($4, chr(1114111))
             """;
@@ -237,6 +238,9 @@ public class FleetQueries {
         Instant now = Minutes.instant(clock);
         Catalogue catalogue = catalogues.computeIfAbsent(
                 product, one -> Horizon.until(known.plan().catalogue(), one, now));
+        // The Windows agent cannot measure memory, and what a report omits is stored as 0.
+        boolean hasMemory = row.getString(11) != null
+                && (row.getBoolean("simulated") || row.getInteger(12) + row.getInteger(13) + row.getInteger(14) > 0);
         return new MachineView(
                 row.getString(0),
                 product,
@@ -252,8 +256,8 @@ public class FleetQueries {
                 row.getInteger(9),
                 row.getInteger(10),
                 row.getString(11),
-                row.getInteger(12),
-                row.getInteger(13),
-                row.getInteger(14));
+                hasMemory ? row.getInteger(12) : null,
+                hasMemory ? row.getInteger(13) : null,
+                hasMemory ? row.getInteger(14) : null);
     }
 }

@@ -76,10 +76,14 @@ public class FleetService {
     }
 
     /// @return whether it was a simulated fleet
-    public boolean delete(FleetId id) {
+    /// @param ifReal runs before a real fleet is deleted, and may refuse that
+    public boolean delete(FleetId id, Runnable ifReal) {
         boolean wasSimulated = database.byScans(transaction -> FleetTables.lockIfThere(transaction, id)
                 .map(fleet -> {
                     boolean simulated = LiveFleetTables.isSimulated(transaction, fleet);
+                    if (!simulated) {
+                        ifReal.run();
+                    }
                     FleetTables.delete(transaction, fleet);
                     new OpenCommands(transaction, fleet).tell();
                     fleets.forget(fleet);

@@ -1,6 +1,7 @@
 package io.hotfleet.system.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.access.Caller;
 import io.hotfleet.access.Operation;
@@ -23,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -61,10 +63,9 @@ class RoleMatrixTest {
 
     @Test
     void theTableHasExactlyTheOperationsOfTheDescription() {
-        List<String> described = as(Role.ADMIN, Caller.ALL_FLEETS)
-                .get("/q/openapi?format=json")
-                .path("paths")
-                .propertyStream()
+        List<String> described = Stream.of("/q/openapi", "/q/openapi-internal")
+                .map(document -> as(Role.ADMIN, Caller.ALL_FLEETS).get(document + "?format=json"))
+                .flatMap(document -> document.path("paths").propertyStream())
                 .flatMap(path -> path.getValue().propertyStream().map(method -> method.getKey() + " " + path.getKey()))
                 .toList();
 
@@ -113,7 +114,7 @@ class RoleMatrixTest {
     }
 
     @Test
-    void aCallerOfOneFleetSeesNoOtherInTheList() {
+    void aCallerOfOneFleetSeesNoOtherAndOnlyAnAdministratorDeletesARealOne() {
         String body =
                 switch (service) {
                     case PATCH -> "{\"strategy\": \"HOTPATCH\"}";
@@ -127,6 +128,11 @@ class RoleMatrixTest {
         assertThat(fleetsSeenWith(Caller.ALL_FLEETS)).contains("listed", "unlisted");
         assertThat(fleetsSeenWith("listed")).containsExactly("listed");
 
+        if (service != Service.SIMULATOR) {
+            assertThatThrownBy(() -> operator.change("DELETE", "fleets/listed", null))
+                    .hasMessageContaining("Only an administrator can delete fleet 'listed'");
+            assertThat(fleetsSeenWith("listed")).containsExactly("listed");
+        }
         AccessStack.api(service).change("DELETE", "fleets/listed", null);
         AccessStack.api(service).change("DELETE", "fleets/unlisted", null);
     }

@@ -37,7 +37,7 @@ class ChartTest {
                 console.autoscaling.enabled=true
             """)
     void chartEqualsTheOverlays(String folders, String values) {
-        Rendering chart = render(values + " networkPolicy.isolateNamespace=true");
+        Rendering chart = render(values + " networkPolicy.isolateNamespace=true database.included.storage=2Gi");
         Rendering overlays = Rendering.ofKustomize(folders.split(" ", -1));
 
         comparable(chart).assertEqualTo(comparable(overlays));
@@ -57,12 +57,59 @@ class ChartTest {
         assertThat(chart.objects().values().stream()
                         .map(object -> object.at(POD))
                         .filter(JsonNode::isObject))
-                .hasSize(6)
+                .hasSize(7)
                 .allSatisfy(pod -> {
                     assertThat(pod.at("/containers/0/image").asText()).matches("registry.example:5000/ops/[a-z-]+:v7");
                     assertThat(pod.at("/imagePullSecrets/0/name").asText()).isEqualTo("login");
                     assertThat(pod.at("/nodeSelector/pool").asText()).isEqualTo("tools");
                 });
+    }
+
+    @Test
+    void labelsAnnotationsAndDigestsReachThePods() {
+        String digest = "sha256:" + "a".repeat(64);
+        Rendering chart = render("commonLabels.team=ops podAnnotations.owner=all console.podAnnotations.owner=web"
+                + " console.podLabels.tier=front image.digests.patch-service=" + digest);
+
+        assertThat(chart.objects().values())
+                .allMatch(object -> object.at("/metadata/labels").has("team"));
+        assertThat(chart.objects().values())
+                .filteredOn(object -> object.at(POD).isObject())
+                .allMatch(object -> object.at("/spec/template/metadata/labels").has("team"))
+                .extracting(object ->
+                        object.at("/spec/template/metadata/annotations/owner").asText())
+                .containsOnly("all", "web")
+                .containsOnlyOnce("web");
+        assertThat(chart.get("Deployment/console")
+                        .at("/spec/template/metadata/labels")
+                        .fieldNames())
+                .toIterable()
+                .contains("tier", "hotfleet.io/calls-patch-service");
+        assertThat(chart.get("Deployment/patch-service").findValuesAsText("image"))
+                .allMatch(image -> image.endsWith("@" + digest));
+    }
+
+    @Test
+    void simulatorCanBeLeftOut() {
+        Rendering chart = render("nodeSimulator.enabled=false ingress.host=patch.contoso.example");
+
+        assertThat(chart.objects().keySet())
+                .doesNotContain("StatefulSet/node-simulator", "Service/node-simulator", "Service/node-simulator-pods");
+        assertThat(chart.get("Ingress/hotfleet").toString()).doesNotContain("simulator");
+    }
+
+    @Test
+    void includedDatabaseHasBackupsThatOutliveTheRelease() {
+        Rendering chart = render("database.included.backup.keep=3");
+
+        assertThat(chart.get("PersistentVolumeClaim/postgres-backups").findValuesAsText("helm.sh/resource-policy"))
+                .containsExactly("keep");
+        assertThat(chart.get("Deployment/postgres-backup")
+                        .at(POD + "/containers/0/env/0/value")
+                        .asText())
+                .isEqualTo("3");
+        assertThat(chart.get("StatefulSet/postgres").findValuesAsText("storage"))
+                .containsExactly("10Gi");
     }
 
     @Test

@@ -139,6 +139,25 @@ class ConsoleTest {
     }
 
     @Test
+    void theCookieHoldsNoTokenReachesNoOtherLocalServerAndEndsWithTheSignOut() {
+        Page browser = visitor.signedOut(new NewContextOptions());
+        browser.navigate(Visitor.link("viewer"));
+        Cookie session = browser.context().cookies().getFirst();
+        Page thief = visitor.signedOut(new NewContextOptions());
+        thief.context().addCookies(List.of(new Cookie(session.name, session.value).setUrl(SharedStack.url("console"))));
+
+        assertThat(session.value).startsWith("hfs_");
+        assertThat(session.domain).matches("hotfleet-\\w+\\.localhost");
+        assertThat(thief.request().get("/calendar").status()).isEqualTo(200);
+
+        browser.locator("form[action='/sign-in/end']").evaluate("form => form.requestSubmit()");
+        browser.waitForURL("**/sign-in");
+
+        assertThat(thief.request().get("/calendar").status()).isEqualTo(401);
+        visitor.complaints().removeIf(complaint -> complaint.contains("401"));
+    }
+
+    @Test
     void anOperatorSteersARolloutWhileAViewerWatches() {
         page.navigate("/fleets/steered");
         click("Windows Server 2025");

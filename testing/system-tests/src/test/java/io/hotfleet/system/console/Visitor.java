@@ -78,8 +78,11 @@ public final class Visitor implements AutoCloseable {
     /// A page of a new browser window, signed in.
     public Page signedIn(String role, Browser.NewContextOptions window) {
         Page page = signedOut(window);
-        page.navigate(new SignInLink(new Home(SharedStack.CLI.home(), Cli.ROOT))
-                .make(shared, Role.valueOf(role.toUpperCase(Locale.ROOT))));
+        // Opened in the window itself, the link would lead to a random host name.
+        String link = new SignInLink(new Home(SharedStack.CLI.home(), Cli.ROOT))
+                .make(shared, Role.valueOf(role.toUpperCase(Locale.ROOT)));
+        page.request().get(link, RequestOptions.create().setMaxRedirects(0));
+        page.navigate("/");
         return page;
     }
 
@@ -100,7 +103,8 @@ public final class Visitor implements AutoCloseable {
             }
         });
         page.onRequest(request -> {
-            if (!request.url().startsWith(console + "/")) {
+            String address = request.url().replaceFirst("^http://hotfleet-\\w+\\.localhost", "http://127.0.0.1");
+            if (!address.startsWith(console + "/")) {
                 complaints.add("asks elsewhere: " + request.url());
             }
         });

@@ -43,7 +43,7 @@ class MonitoringTest {
     private static final String RULE = """
             groups:
               - name: shop
-                rules: [{alert: WebDown, expr: 'sum by (ring) (hotfleet_machines_down) > 0', labels: {hotfleet: hold}}]
+                rules: [{alert: WebDown, expr: 'sum by (ring) (hotfleet_machines_down{fleet="monitored"}) > 0', labels: {hotfleet: hold}}]
             """;
 
     private final List<Process> started = new ArrayList<>();
@@ -75,13 +75,11 @@ class MonitoringTest {
                             .replace("127.0.0.1:8083", stoppedService)
                             .replace("127.0.0.1:9093", alertmanager));
         }
-        for (String role : List.of("viewer", "operator")) {
-            Files.writeString(
-                    folder.resolve(role + ".token"),
-                    SharedStack.CLI
-                            .run("token", "--role=" + role, "--fleet=monitored")
-                            .out());
-        }
+        Files.writeString(
+                folder.resolve("operator.token"),
+                SharedStack.CLI
+                        .run("token", "--role=operator", "--fleet=monitored")
+                        .out());
         Files.writeString(
                 folder.resolve("services.token"),
                 SharedStack.CLI.run("token", "--role=viewer").out());

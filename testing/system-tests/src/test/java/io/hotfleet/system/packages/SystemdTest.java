@@ -116,7 +116,7 @@ class SystemdTest {
     @Order(4)
     void failedBackupAndImportAreProblemsOfTheFleet() {
         server.run("install -d -o hotfleet /mnt/backup");
-        server.run("sudo -u hotfleet " + block("hotfleet up --backup-every"));
+        server.run("sudo -u hotfleet " + block("hotfleet up --backup-folder").strip() + " --backup-every 1d");
         server.await("ls /mnt/backup/hotfleet/scheduled-*");
         server.run("chmod a-w /mnt/backup/hotfleet");
 

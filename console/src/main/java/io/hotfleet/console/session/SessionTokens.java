@@ -1,6 +1,6 @@
 package io.hotfleet.console.session;
 
-import io.hotfleet.access.DirectorySession;
+import io.hotfleet.access.ConsoleSession;
 import io.hotfleet.console.page.Trouble;
 import io.hotfleet.rest.client.CallRefused;
 import io.smallrye.mutiny.Uni;
@@ -18,11 +18,11 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.NullMarked;
 
-/// Exchanges the secret of an Active Directory session for a token, which then takes the place of the [Session].
-/// The cookie is small however many groups the user has, and any replica can serve it.
+/// Exchanges the secret in the cookie for a token, which then takes the place of the [Session]. Any replica can serve
+/// the cookie, and all of them refuse it soon after the session has ended.
 @ApplicationScoped
 @NullMarked
-class DirectoryTokens {
+class SessionTokens {
     private static final int CACHED_MAX = 1_000;
     private static final int UNAUTHORIZED = 401;
 
@@ -32,13 +32,13 @@ class DirectoryTokens {
 
     private record Cached(String token, Instant renewAt) {}
 
-    DirectoryTokens(@RestClient SignIns licensing, Clock clock) {
+    SessionTokens(@RestClient SignIns licensing, Clock clock) {
         this.licensing = licensing;
         this.clock = clock;
     }
 
     static Optional<String> secret(RoutingContext call) {
-        return Session.of(call).filter(value -> value.startsWith(DirectorySession.PREFIX));
+        return Session.of(call).filter(value -> value.startsWith(ConsoleSession.PREFIX));
     }
 
     void forget(String secret) {
@@ -77,7 +77,7 @@ class DirectoryTokens {
         if (bySecret.size() >= CACHED_MAX) {
             bySecret.clear();
         }
-        bySecret.put(secret, new Cached(token, clock.instant().plus(DirectorySession.RECHECK_AFTER)));
+        bySecret.put(secret, new Cached(token, clock.instant().plus(ConsoleSession.RECHECK_AFTER)));
         Session.actWith(token, request);
     }
 }

@@ -3,11 +3,11 @@ package io.hotfleet.access;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
-/// The session of a user of Active Directory, as licensing-service returns it to the console.
+/// A sign-in with Active Directory, a token or a link, as licensing-service returns it to the console.
 ///
 /// @param secret is exchanged for a [Token]; the services accept it for nothing else
 @NullMarked
-public record DirectorySession(String secret) {
+public record ConsoleSession(String secret) {
     /// Distinguishes a secret from a token.
     public static final String PREFIX = "hfs_";
 
@@ -24,6 +24,6 @@ public record DirectorySession(String secret) {
 
     @Override
     public String toString() {
-        return "DirectorySession[…]";
+        return "ConsoleSession[…]";
     }
 }
