@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -147,22 +148,23 @@ class DescriptionTest {
     }
 
     private static List<Call> calls() throws IOException {
-        JsonNode paths = description().get("paths");
         List<Call> calls = new ArrayList<>();
-        paths.properties().forEach(path -> path.getValue().properties().stream()
-                .filter(method -> method.getValue().has("responses"))
-                .forEach(method -> calls.add(
-                        new Call(method.getKey().toUpperCase(Locale.ROOT), path.getKey(), method.getValue()))));
+        Stream.of(description(), document("/q/openapi-internal"))
+                .flatMap(document -> document.get("paths").propertyStream())
+                .forEach(path -> path.getValue().properties().stream()
+                        .filter(method -> method.getValue().has("responses"))
+                        .forEach(method -> calls.add(
+                                new Call(method.getKey().toUpperCase(Locale.ROOT), path.getKey(), method.getValue()))));
         return calls;
     }
 
     private static JsonNode description() throws IOException {
-        String text = given().accept(JSON)
-                .get("/q/openapi")
-                .then()
-                .statusCode(200)
-                .extract()
-                .asString();
+        return document("/q/openapi");
+    }
+
+    private static JsonNode document(String path) throws IOException {
+        String text =
+                given().accept(JSON).get(path).then().statusCode(200).extract().asString();
         return MAPPER.readTree(text);
     }
 

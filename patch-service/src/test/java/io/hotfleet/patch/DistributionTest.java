@@ -45,6 +45,7 @@ class DistributionTest {
             "package",
             "package_key",
             "pg_class",
+            "database_release",
             "release",
             "release_block",
             "restore");

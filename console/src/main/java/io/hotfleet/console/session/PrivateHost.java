@@ -4,7 +4,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.inject.Singleton;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Browsers send a host's cookies to all of its ports. A browser that is about to sign in at a loopback address is
 /// therefore sent to a random name below `.localhost`, which no other local server knows.
-@Singleton
+@ApplicationScoped // Filters are created before the settings are final, and the proxy defers that.
 @NullMarked
 class PrivateHost {
     private static final Set<String> SHARED_HOSTS = Set.of("127.0.0.1", "localhost");

@@ -77,18 +77,21 @@ class SignInTest {
 
     @Test
     void aBrowserSignsInUnderANameThatNoOtherLocalServerKnows() {
-        RequestSpecification browser = given().redirects()
-                .follow(false)
-                .headers("Sec-Fetch-Mode", "navigate", "User-Agent", "Mozilla/5.0 Firefox/140.0");
-
-        String first = browser.get("/sign-in/code?fleet=lab").header("Location");
+        String first = browser().get("/sign-in/code?fleet=lab").header("Location");
 
         assertThat(first).matches("http://hotfleet-\\w{12}\\.localhost:\\d+/sign-in/code\\?fleet=lab");
-        assertThat(browser.get("/sign-in/code?fleet=lab").header("Location")).isNotEqualTo(first);
-        browser.header("Host", URI.create(first).getAuthority())
+        assertThat(browser().get("/sign-in/code?fleet=lab").header("Location")).isNotEqualTo(first);
+        browser()
+                .header("Host", URI.create(first).getAuthority())
                 .get("/sign-in")
                 .then()
                 .statusCode(401);
+    }
+
+    private static RequestSpecification browser() {
+        return given().redirects()
+                .follow(false)
+                .headers("Sec-Fetch-Mode", "navigate", "User-Agent", "Mozilla/5.0 Firefox/140.0");
     }
 
     @Test

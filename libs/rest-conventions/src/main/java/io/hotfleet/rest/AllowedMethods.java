@@ -1,16 +1,11 @@
 package io.hotfleet.rest;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quarkus.smallrye.openapi.runtime.OpenApiConstants;
-import io.quarkus.smallrye.openapi.runtime.OpenApiDocumentService;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkus.vertx.http.runtime.filters.Filters;
-import io.smallrye.openapi.runtime.io.Format;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,13 +19,11 @@ import java.util.regex.Pattern;
 class AllowedMethods {
     private static final int LATE = 10;
 
-    private final OpenApiDocumentService description;
-    private final ObjectMapper json;
+    private final DescribedPaths paths;
     private volatile Map<Pattern, List<String>> byPath;
 
-    AllowedMethods(OpenApiDocumentService description, ObjectMapper json) {
-        this.description = description;
-        this.json = json;
+    AllowedMethods(DescribedPaths paths) {
+        this.paths = paths;
     }
 
     /// The framework would answer with the methods of all paths that begin alike.
@@ -72,20 +65,15 @@ class AllowedMethods {
     }
 
     private Map<Pattern, List<String>> read() {
-        try {
-            byte[] document = description.getDocument(OpenApiConstants.DEFAULT_DOCUMENT_NAME, Format.JSON);
-            Map<Pattern, List<String>> found = new HashMap<>();
-            json.readTree(document)
-                    .path("paths")
-                    .forEachEntry((path, operations) -> found.put(
-                            Pattern.compile(path.replaceAll("\\{[^}]+}", "[^/]+") + "/?"),
-                            operations
-                                    .propertyStream()
-                                    .map(method -> method.getKey().toUpperCase(Locale.ROOT))
-                                    .toList()));
-            return found;
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        Map<Pattern, List<String>> found = new HashMap<>();
+        for (Map.Entry<String, JsonNode> path : paths.read()) {
+            found.put(
+                    Pattern.compile(path.getKey().replaceAll("\\{[^}]+}", "[^/]+") + "/?"),
+                    path.getValue()
+                            .propertyStream()
+                            .map(method -> method.getKey().toUpperCase(Locale.ROOT))
+                            .toList());
         }
+        return found;
     }
 }

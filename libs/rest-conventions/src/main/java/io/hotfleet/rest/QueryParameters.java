@@ -1,16 +1,10 @@
 package io.hotfleet.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.domain.Spelling;
 import io.hotfleet.rest.Problem.Fault;
-import io.quarkus.smallrye.openapi.runtime.OpenApiConstants;
-import io.quarkus.smallrye.openapi.runtime.OpenApiDocumentService;
-import io.smallrye.openapi.runtime.io.Format;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.UriInfo;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,15 +26,13 @@ import org.jboss.resteasy.reactive.server.spi.ResteasyReactiveContainerRequestCo
 /// Which ones it has stands in the description of the API, under the operation's id (`Class_method`).
 @Singleton
 public class QueryParameters {
-    private final OpenApiDocumentService description;
-    private final ObjectMapper json;
+    private final DescribedPaths paths;
     private final Set<String> withBody = ConcurrentHashMap.newKeySet();
     private final Map<String, Set<String>> formFields = new ConcurrentHashMap<>();
     private volatile Map<String, Set<String>> byOperation;
 
-    QueryParameters(OpenApiDocumentService description, ObjectMapper json) {
-        this.description = description;
-        this.json = json;
+    QueryParameters(DescribedPaths paths) {
+        this.paths = paths;
     }
 
     @ServerRequestFilter
@@ -116,30 +108,26 @@ public class QueryParameters {
     }
 
     private Map<String, Set<String>> read() {
-        try {
-            Map<String, Set<String>> found = new HashMap<>();
-            byte[] document = description.getDocument(OpenApiConstants.DEFAULT_DOCUMENT_NAME, Format.JSON);
-            for (JsonNode path : json.readTree(document).path("paths")) {
-                for (JsonNode operation : path) {
-                    String id = operation.path("operationId").asText();
-                    if (operation.has("requestBody")) {
-                        withBody.add(id);
-                        // A resource has at most one form, which may be described under the id of its JSON twin.
-                        operation
-                                .at("/requestBody/content/multipart~1form-data/schema/properties")
-                                .fieldNames()
-                                .forEachRemaining(formFields.computeIfAbsent(
-                                        id.split("_")[0], _ -> new ConcurrentSkipListSet<>())::add);
-                    }
-                    Set<String> names = found.computeIfAbsent(id, _ -> new TreeSet<>());
-                    addQuery(path.path("parameters"), names);
-                    addQuery(operation.path("parameters"), names);
+        Map<String, Set<String>> found = new HashMap<>();
+        for (Map.Entry<String, JsonNode> described : paths.read()) {
+            JsonNode path = described.getValue();
+            for (JsonNode operation : path) {
+                String id = operation.path("operationId").asText();
+                if (operation.has("requestBody")) {
+                    withBody.add(id);
+                    // A resource has at most one form, which may be described under the id of its JSON twin.
+                    operation
+                            .at("/requestBody/content/multipart~1form-data/schema/properties")
+                            .fieldNames()
+                            .forEachRemaining(formFields.computeIfAbsent(
+                                    id.split("_")[0], _ -> new ConcurrentSkipListSet<>())::add);
                 }
+                Set<String> names = found.computeIfAbsent(id, _ -> new TreeSet<>());
+                addQuery(path.path("parameters"), names);
+                addQuery(operation.path("parameters"), names);
             }
-            return found;
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
+        return found;
     }
 
     private static void addQuery(JsonNode parameters, Set<String> names) {

@@ -68,6 +68,10 @@ class ProbesTest {
 
         assertThat(description)
                 .contains("\"openapi\" : \"3.1.0\"")
-                .contains("/api/v1/eligibility", "/entitlements", "/fixes", "/costs", "/api/v1/connect", "/licence");
+                .contains("/api/v1/eligibility", "/fixes", "/costs", "/api/v1/connect", "/licence")
+                .doesNotContain("/api/v1/revoked-keys");
+        assertThat(given().get("/q/openapi-internal").asString())
+                .contains("/api/v1/revoked-keys")
+                .doesNotContain("/api/v1/connect");
     }
 }

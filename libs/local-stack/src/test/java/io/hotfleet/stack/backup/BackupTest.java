@@ -130,7 +130,7 @@ class BackupTest {
         Restore restore = new Restore(home);
         restore.from(BackupSource.of(backup), false, messages::add);
         String firstId = restore.id().orElseThrow();
-        Path later = Files.writeString(home.folder().resolve("tokens.json"), "issued later");
+        Path later = Files.writeString(home.folder().resolve("later.json"), "written later");
 
         assertThatThrownBy(() -> restore.from(BackupSource.of(backup), false, messages::add))
                 .hasMessageContaining("--force");
@@ -140,7 +140,7 @@ class BackupTest {
         assertThat(later).doesNotExist();
         assertThat(restore.id()).isPresent().get().isNotEqualTo(firstId);
         restore.from(BackupSource.of(home.folder().resolve("backups/before-restore.zip")), true, messages::add);
-        assertThat(later).hasContent("issued later");
+        assertThat(later).hasContent("written later");
         assertThat(home.folder().resolve("backups/before-restore-2.zip")).exists();
     }
 

@@ -9,7 +9,8 @@ import org.eclipse.microprofile.openapi.models.Operation;
 import org.jspecify.annotations.NullMarked;
 
 /// Divides the operations between two documents: the default one for users, and `internal` for those that only
-/// Hotfleet's own programs call. These filters run last, when [Descriptions] has tagged the operations.
+/// Hotfleet's own programs call. These filters run last, when [Descriptions] has tagged the operations. Quarkus
+/// finds only the filters that name the interface themselves.
 @NullMarked
 public abstract class Audience implements OASFilter {
     private final boolean keepsInternal;
@@ -18,14 +19,14 @@ public abstract class Audience implements OASFilter {
             stages = OpenApiFilter.RunStage.BUILD,
             priority = 0,
             documentNames = OpenApiFilter.DEFAULT_DOCUMENT_NAME)
-    public static final class Users extends Audience {
+    public static final class Users extends Audience implements OASFilter {
         public Users() {
             super(false);
         }
     }
 
     @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD, priority = 0, documentNames = Descriptions.INTERNAL)
-    public static final class Services extends Audience {
+    public static final class Services extends Audience implements OASFilter {
         public Services() {
             super(true);
         }

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 @RegisterResources(globs = {"common-descriptions.properties", "descriptions.properties"})
 @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public final class Descriptions implements OASFilter {
-    static final String INTERNAL = "internal";
+    /// The tag, and the name of the document that has these operations.
+    public static final String INTERNAL = "internal";
 
     @Override
     public void filterOpenAPI(OpenAPI api) {

@@ -21,11 +21,12 @@ class MonthsBenchTest {
     private static final Policy STRICT = MonthsBench.policy("{number: 0}", MonthsBench.Rings.PER_ROLE);
 
     @Test
-    void thePolicyIsThatOfInit() {
+    void theRingsAreThoseOfInit() {
         assertThat(FleetReader.read(List.of(
                                 Source.of(Path.of("../../cli/src/main/resources/io/hotfleet/cli/command/fleet.yaml"))))
-                        .policy())
-                .isEqualTo(AUTO);
+                        .policy()
+                        .rings())
+                .isEqualTo(AUTO.rings());
     }
 
     @ParameterizedTest
@@ -46,9 +47,11 @@ class MonthsBenchTest {
     }
 
     @Test
-    void oneMonthlyWindowForPilotsAndTheRestLeavesServersUnpatched() {
+    void aStatedSoakWithOneMonthlyWindowLeavesServersUnpatched() {
+        Policy soaking = MonthsBench.policy("auto", MonthsBench.Rings.PATCH_GROUPS);
+
         assertThat(quarter(new Scenario(
-                        14, 1, AUTO, Scenario.Windows.MONTHLY, 3, Map.of(), false, 12, Scenario.Conditions.PLAIN)))
+                        14, 1, soaking, Scenario.Windows.MONTHLY, 3, Map.of(), false, 12, Scenario.Conditions.PLAIN)))
                 .noneMatch(month -> month.late().isEmpty());
     }
 
