@@ -74,15 +74,19 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
     }
 
     private List<String> leaving(MachineGroup group) {
-        return group.machines().stream()
-                .filter(name -> before.topology().find(name).isPresent()
-                        && after.topology().find(name).isEmpty())
-                .toList();
+        return group.machines().stream().filter(this::leaves).toList();
+    }
+
+    private boolean leaves(String machine) {
+        return before.topology().find(machine).isPresent()
+                && after.topology().find(machine).isEmpty();
     }
 
     private List<Message> lostMembers() {
         List<MachineGroup> losing = before.roster().groups.values().stream()
                 .filter(group -> !leaving(group).isEmpty())
+                .filter(group -> after.roster().groups.containsKey(group.name())
+                        || leaving(group).equals(group.machines()))
                 .toList();
         List<Message> lost = new ArrayList<>();
         for (MachineGroup group : losing.subList(0, Math.min(losing.size(), GROUPS_MAX))) {
@@ -241,12 +245,21 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                         < before.topology().dependencies().links(machine).size();
     }
 
-    /// Only a ring or a role can stop covering a machine that stays.
+    /// Only a ring or a role can stop covering a machine that stays. A held machine that leaves while another arrives
+    /// may only have a new name, which its hold does not know.
     private List<Message> released() {
         Map<String, List<String>> released = new TreeMap<>();
         holds.stream()
                 .filter(hold -> hold.ring() != null || hold.role() != null)
                 .forEach(hold -> released.put(hold.hold(), noLonger(hold::covers)));
+        if (!before.roster()
+                .machines
+                .keySet()
+                .containsAll(after.roster().machines.keySet())) {
+            holds.stream()
+                    .filter(hold -> hold.machine() != null && leaves(hold.machine()))
+                    .forEach(hold -> released.put(hold.hold(), List.of(hold.machine())));
+        }
         before.policy().allFreezes().stream()
                 .filter(freeze -> freeze.ring() != null)
                 .forEach(freeze -> released.put(

@@ -12,6 +12,7 @@ import io.hotfleet.planner.registry.AppliedValues;
 import io.hotfleet.planner.registry.ClusterEdit;
 import io.hotfleet.planner.registry.MachineRemoval;
 import io.hotfleet.planner.registry.RecordedMove;
+import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.topology.WitnessSource;
 import java.util.HashMap;
 import java.util.List;
@@ -226,13 +227,16 @@ class OmissionsAndEditsTest {
     void laterTableNamesTheGroupThatLosesAMemberAndCanGiveItASuccessor() {
         live.apply(false, SET_UP, JANUARY);
         live.fleet.register(new MachineGroup("shop", MachineGroup.Kind.GENERAL, List.of("web01", "web02")));
+        live.fleet.hold(new FleetHold(
+                "repair", null, null, null, "repair", FilesInMemory.NOW, null, "web02", null, false, null));
         live.renamed = List.of("web02=portal");
 
         ApplyResult result = live.apply(true, JANUARY.replace("web02", "portal"));
 
         assertThat(result.review().leavingMembers()).containsExactly("web02");
         assertThat(risks(result))
-                .anyMatch(risk -> risk.endsWith("The group shop loses web02, and then has web01, portal"));
+                .anyMatch(risk -> risk.endsWith("The group shop loses web02, and then has web01, portal"))
+                .anyMatch(risk -> risk.endsWith("repair no longer holds these machines: web02"));
     }
 
     @ParameterizedTest

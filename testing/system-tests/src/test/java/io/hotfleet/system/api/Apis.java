@@ -29,6 +29,7 @@ record Apis(Map<String, String> addresses, String token, HttpClient http) {
     static final List<String> SERVICES = List.of("licensing-service", "patch-service", "node-simulator");
     static final Path RESOURCES = Path.of("src/test/resources/api").toAbsolutePath();
     static final String DOCUMENT = "/q/openapi?format=json";
+    static final String INTERNAL_DOCUMENT = "/q/openapi-internal?format=json";
 
     /// Names a Python that has `requirements.txt`.
     static final String PYTHON = "HOTFLEET_TEST_PYTHON";

@@ -12,8 +12,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -48,12 +50,28 @@ class DescriptionsTest {
 
     @ParameterizedTest
     @FieldSource("io.hotfleet.system.api.Apis#SERVICES")
-    void operationsThatOnlyServicesCallHaveASecondTag(String service) throws IOException {
-        assertThat(DOCUMENTS.get(service).findParents("operationId"))
-                .filteredOn(operation -> operation.at("/tags/1").asText().equals("internal"))
-                .extracting(operation -> operation.path("operationId").asText())
-                .containsExactlyInAnyOrder(
-                        texts(service).getProperty("internal").split(" +", -1));
+    void operationsThatOnlyServicesCallHaveTheirOwnDocument(String service) throws IOException {
+        String[] internal = texts(service).getProperty("internal").split(" +", -1);
+        HttpResponse<String> document = Apis.of(SharedStack.CLI).send(service, "GET", Apis.INTERNAL_DOCUMENT, "");
+
+        assertThat(Json.parse(document.body()).findValuesAsText("operationId")).containsExactlyInAnyOrder(internal);
+        assertThat(DOCUMENTS.get(service).findValuesAsText("operationId")).doesNotContain(internal);
+    }
+
+    @ParameterizedTest
+    @FieldSource("io.hotfleet.system.api.Apis#SERVICES")
+    void documentBeginsWithRequestsThatItDescribes(String service) {
+        String introduction = DOCUMENTS.get(service).at("/info/description").asText();
+
+        assertThat(Pattern.compile("(?m)^\\d\\. `(\\w+) (\\S+)`")
+                        .matcher(introduction)
+                        .results())
+                .hasSizeGreaterThan(3)
+                .allMatch(request -> DOCUMENTS
+                        .get(service)
+                        .path("paths")
+                        .path(request.group(2))
+                        .has(request.group(1).toLowerCase(Locale.ROOT)));
     }
 
     @ParameterizedTest

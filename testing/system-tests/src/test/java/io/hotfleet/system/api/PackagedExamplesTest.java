@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -21,8 +22,10 @@ class PackagedExamplesTest {
         Apis apis = Apis.of(SharedStack.CLI);
         for (String service : Apis.SERVICES) {
             Map<String, JsonNode> operations = new HashMap<>();
-            Json.parse(apis.send(service, "GET", Apis.DOCUMENT, "").body())
-                    .findParents("operationId")
+            Stream.of(Apis.DOCUMENT, Apis.INTERNAL_DOCUMENT)
+                    .map(document ->
+                            Json.parse(apis.send(service, "GET", document, "").body()))
+                    .flatMap(document -> document.findParents("operationId").stream())
                     .forEach(operation ->
                             operations.put(operation.path("operationId").asText(), operation));
 

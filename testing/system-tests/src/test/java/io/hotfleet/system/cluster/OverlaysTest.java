@@ -49,7 +49,7 @@ class OverlaysTest {
         Rendering trial = Rendering.ofKustomize("overlays/" + overlay);
 
         assertThat(trial.objects().values())
-                .filteredOn(object -> object.path("kind").asText().equals("ConfigMap"))
+                .filteredOn(object -> object.path("data").has("HOTFLEET_HTTP_HOST"))
                 .extracting(settings ->
                         settings.at("/data/HOTFLEET_ACCESS_USER_ACCOUNTS").asText())
                 .containsOnly("hotfleet-viewer=viewer,hotfleet-operator=operator,hotfleet-admin=admin");

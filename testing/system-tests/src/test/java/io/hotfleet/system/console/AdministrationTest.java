@@ -169,7 +169,7 @@ class AdministrationTest {
 
     private static RequestOptions asAdmin() {
         return RequestOptions.create()
-                .setHeader("Authorization", "Bearer " + page.context().cookies().getFirst().value)
+                .setHeader("Authorization", "Bearer " + SharedStack.token(SharedStack.CLI))
                 .setHeader("Content-Type", "application/json");
     }
 }

@@ -127,8 +127,7 @@ class ServicesInBrowserTest {
         follow(page, "Record the move: dc-2");
         assertThat(visitor.barriersInBothLanguages(page, "move")).isEmpty();
         press(page, "Preview");
-        assertThat(page.innerText("main"))
-                .contains("dc-2 is recorded on the host esx-3.", "no longer stops domain-controllers");
+        assertThat(page.innerText("main")).contains("dc-2 · Host\tesx-1\tesx-3", "no longer stops domain-controllers");
         assertThat(get("/machines/dc-2/placement").findValuesAsText("name")).containsExactly("esx-1");
         confirm(page);
         assertThat(get("/machines/dc-2/placement").findValuesAsText("name")).containsExactly("esx-3");

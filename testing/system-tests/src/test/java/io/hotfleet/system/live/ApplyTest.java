@@ -346,7 +346,7 @@ class ApplyTest {
                 "again",
                 REAL.replace("kb: KB5126646", "kb: KB5122871, vbs: configured")
                                 .replace("saturday", "sunday")
-                                .replace("nodes: 3, witness: cloud", "nodes: 4")
+                                .replace("nodes: 3, witness: cloud", "nodes: 4, witness: none")
                         + "policy: {clusterSoak: 45m}\n");
 
         JsonNode preview = apply("--dry-run", edited);

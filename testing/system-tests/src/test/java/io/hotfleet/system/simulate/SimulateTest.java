@@ -72,6 +72,7 @@ class SimulateTest {
     void aBaselinePassesWithCoordinationAndFailsWithoutIt() {
         String baseline = DEFAULTS + """
                 fleet: coordination
+                servers: [a-pilot]
                 clusters: [{name: sql, nodes: 3, witness: cloud}]
                 assumptions: {cumulativeInstall: {fixed: 25m}, restart: {fixed: 8m}}
                 scenario: {from: 2026-10, expect: {serviceDownMinutes: 0, quorumLosses: 0, notUpdated: 0}}
