@@ -18,11 +18,10 @@ class ConsoleOutageTest {
             throws IOException, InterruptedException {
         SampleFleet.enterCluster("outage");
         Page page = visitor.signedOut(new NewContextOptions());
-        page.navigate("/sign-in");
+        page.navigate("/sign-in?next=/fleets/outage");
         assertThat(visitor.barriers(page, "sign-in")).isEmpty();
         page.getByLabel("Token").fill(SharedStack.token(SharedStack.CLI));
         Visitor.press(page, "Sign in");
-        page.navigate("/fleets/outage");
         Visitor.follow(page, "Windows Server 2025");
 
         try {
@@ -32,7 +31,7 @@ class ConsoleOutageTest {
             assertThat(SharedStack.CLI.run("up").exitCode()).isZero();
         }
         page.waitForCondition(page.locator("#stale")::isHidden);
-        page.request().post(page.url() + "/abort");
+        page.evaluate("fetch(location.pathname + '/abort', {method: 'POST'}).then(() => null)");
 
         assertThat(page.innerText("h1 .ABORTED")).isEqualTo("aborted");
         page.close();

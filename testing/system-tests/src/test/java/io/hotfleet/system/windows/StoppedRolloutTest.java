@@ -29,7 +29,10 @@ class StoppedRolloutTest {
 
     @Test
     void aGateThatStopsDuringTheDownloadPreventsTheInstallationUntilTheResume() throws Exception {
-        Server server = fleet.enterApart(BASELINE, "{\"failureGate\": {\"number\": 0}}", "web-1", "web-2");
+        String bothArePilots = """
+                {"rings": [{"name": "pilot", "machines": ["web-*"], "soakMinutes": 60}, {"name": "broad", "sharePercent": 100}],
+                 "failureGate": {"number": 0}}""";
+        Server server = fleet.enterApart(BASELINE, bothArePilots, "web-1", "web-2");
         server.install("").succeeded();
         fleet.awaitCommand("web-1");
         fleet.awaitCommand("web-2");
