@@ -141,9 +141,9 @@ public sealed interface Track permits Track.OnTrack, Track.OffTrack, Track.Unkno
 
     /// The newest baseline that has appeared by then.
     static Optional<Release> appeared(String product, Instant at, Catalogue catalogue) {
-        return catalogue.baselines(product).stream()
+        return catalogue.baselines(product).reversed().stream()
                 .filter(baseline -> !baseline.appears().isAfter(at))
-                .reduce((unused, later) -> later);
+                .findFirst();
     }
 
     /// An anchor without a date is older than anything that has one.
