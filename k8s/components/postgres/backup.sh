@@ -31,9 +31,20 @@ has_backup_of_today() {
   [ -d "$1" ]
 }
 
-# The bootstrap Job creates this database last.
-has_databases() {
-  psql --dbname=simulator --command=select >/dev/null
+# The bootstrap Job creates this database last. Fails if it cannot be reached for ten minutes.
+await_databases() {
+  attempts=1
+  until psql --dbname=simulator --command=select >/dev/null; do
+    [ "$attempts" -lt 10 ] || return 1
+    attempts=$((attempts + 1))
+    pause
+  done
+}
+
+# The shell handles a signal during `wait`, but not during a command in the foreground.
+pause() {
+  sleep 60 &
+  wait
 }
 
 # A failed backup ends the container, so that the cluster's monitoring reports it.
@@ -41,11 +52,11 @@ daily() {
   trap 'exit 0' TERM
   rm -rf partial-*
   while true; do
-    if ! has_backup_of_today && has_databases; then
+    if ! has_backup_of_today; then
+      await_databases
       back_up
     fi
-    sleep 60 &
-    wait
+    pause
   done
 }
 
