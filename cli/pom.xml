@@ -112,6 +112,14 @@
                     <exclude>META-INF/jandex.idx</exclude>
                   </excludes>
                 </filter>
+                <!-- The detector of encodings needs nothing else of this library's 15 MB. -->
+                <filter>
+                  <artifact>com.ibm.icu:icu4j</artifact>
+                  <includes>
+                    <include>com/ibm/icu/text/Charset*</include>
+                    <include>META-INF/maven/**</include>
+                  </includes>
+                </filter>
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">

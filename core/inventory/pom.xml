@@ -24,6 +24,14 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.ibm.icu</groupId>
+      <artifactId>icu4j</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.hotfleet</groupId>
       <artifactId>health</artifactId>
     </dependency>
@@ -68,6 +76,8 @@
                     <include>com.fasterxml.jackson.core</include>
                     <include>com.fasterxml.jackson.dataformat</include>
                     <include>com.fasterxml.jackson.datatype</include>
+                    <include>com.ibm.icu:icu4j</include>
+                    <include>commons-io:commons-io</include>
                     <include>org.yaml:snakeyaml</include>
                     <include>org.dhatim:fastexcel-reader</include>
                     <include>com.fasterxml:aalto-xml</include>

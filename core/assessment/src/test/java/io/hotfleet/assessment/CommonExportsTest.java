@@ -89,17 +89,17 @@ class CommonExportsTest {
     }
 
     @Test
-    void jsonInAFenceIsRead() {
-        assertThat(verdicts(NOVEMBER, aCase("fenced.txt"))).containsExactly("app-1 server-2022 UNKNOWN");
+    void defendersJsonIsRead() {
+        assertThat(verdicts(NOVEMBER, aCase("defender-machines.json"))).containsExactly("app-1 server-2022 UNKNOWN");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            BUILD   | 26100.33730 | // exported today¶{"CurrentBuild": "26100", "UBR": 33730}
+            BUILD   | 26100.33730 | {"CurrentBuild": "26100", "UBR": 33730}
             BUILD   | 26100.33730 | HKEY_LOCAL_MACHINE¶    CurrentBuild    REG_SZ    26100¶    UBR    REG_DWORD    0x83c2
             BUILD   | 26100.33730 | {"ComputerName": "a1", "OS": "Windows Server 2025", "Build": 26100, "UBR": 33730}
             BUILD   | 26100.33730 | VirtualizationBasedSecurityStatus : 2¶CurrentBuild : 26100¶UBR : 33730
-            OPT_IN  | false       | Exported on Monday¶[{"name": "a1", "osSku": "Windows Server 2025", "hotpatchStatus": "Disabled"}]
+            OPT_IN  | false       | [{"name": "a1", "osSku": "Windows Server 2025", "hotpatchStatus": "Disabled"}]
             BUILD   | 26100.33730 | CurrentBuild;UBR¶26.100;33.730
             BUILD   | 26100.33730 | name;OSBuild;OsBuildRevision¶a1;26.100;33.730
             VBS     | off         | ~\033[32;1mVirtualizationBasedSecurityStatus : \033[0m0~

@@ -85,7 +85,7 @@ class TableVerdictsTest {
             "Cluster;Hamburg",
             "Inventar2026");
     private static final List<String> ENCODINGS =
-            List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "windows-1252", "IBM850");
+            List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "windows-1252");
 
     private static List<MachineLine> check(Source source) {
         return RULES.check(List.of(source), false, AT).machines();

@@ -36,6 +36,11 @@ class HostileFileTest {
         return Stream.of(
                 argumentSet("empty", "x.yaml", "", "x.yaml: is empty"),
                 argumentSet("blank", "x.json", " \n\n", "x.json: is empty"),
+                argumentSet(
+                        "fence",
+                        "x.yaml",
+                        "```yaml\nservers: [a]\n```",
+                        "x.yaml: begins with a Markdown fence: remove the lines with ```"),
                 argumentSet("comments only", "x.yaml", "# nothing\n", "x.yaml:1: is empty"),
                 argumentSet(
                         "neither",
@@ -112,11 +117,12 @@ class HostileFileTest {
     }
 
     @Test
-    void namesTheLineWhereAUtf8FileChangesItsEncoding() {
-        byte[] mixed = "servers:\n  - K\u00c3\u00b6ln\n  - München\n".getBytes(StandardCharsets.ISO_8859_1);
+    void refusesAUtf8FileThatChangesItsEncoding() {
+        String utf8 = "# K\u00c3\u00b6ln\n".repeat(20_000);
+        byte[] mixed = ("servers: [a]\n" + utf8 + "# München\n").getBytes(StandardCharsets.ISO_8859_1);
 
         assertThatThrownBy(() -> FleetReader.read(List.of(Sources.bytes("x.yaml", mixed))))
-                .hasMessage("x.yaml:3: is not valid UTF-8 text: save the file as UTF-8");
+                .hasMessage("x.yaml: mixes encodings, or is cut off in a character: save the file as UTF-8");
     }
 
     @ParameterizedTest

@@ -21,7 +21,7 @@ public enum InputText implements MessageCode {
     FIELDS_NOT_READ("fields not read: {0}", "nicht gelesene Felder: {0}"),
     COLUMNS_NOT_READ("columns not read: {0}", "nicht gelesene Spalten: {0}"),
     SHEETS_NOT_READ("sheets not read: {0}", "nicht gelesene Blätter: {0}"),
-    READ_AS_CHARSET("read as {0}", "als {0} gelesen"),
+    READ_AS_CHARSET("read as {0}, so accents may be wrong", "als {0} gelesen, Umlaute können falsch sein"),
     READ_AS_EXPORT("read as an export of {0}", "gelesen als Export von {0}"),
     TEXT_AROUND_IGNORED("the text around the data is ignored", "der Text um die Daten wird ignoriert"),
     // Kinds of skipped rows

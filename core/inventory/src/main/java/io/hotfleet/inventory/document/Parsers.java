@@ -74,12 +74,20 @@ final class Parsers {
                 .build();
     }
 
+    /// @param lineWithQuote the first line that has a typographic quotation mark
+    static FleetInvalid malformedYaml(Location place, JsonProcessingException e, int lineWithQuote) {
+        if (!(e.getCause() instanceof MarkedYAMLException yaml) || yaml.getProblemMark() == null) {
+            return malformed(place, "YAML", e);
+        }
+        int line = yaml.getProblemMark().getLine() + 1;
+        String hint = lineWithQuote > line
+                ? ""
+                : "; replace typographic quotation marks, as in line " + lineWithQuote + ", with straight ones (\")";
+        return new Location(place.file(), line, "").invalid(InputText.MALFORMED.of("YAML", yaml.getProblem() + hint));
+    }
+
     /// @param language JSON, YAML or CSV
     static FleetInvalid malformed(Location place, String language, JsonProcessingException e) {
-        if (e.getCause() instanceof MarkedYAMLException yaml && yaml.getProblemMark() != null) {
-            Location problem = new Location(place.file(), yaml.getProblemMark().getLine() + 1, "");
-            return problem.invalid(InputText.MALFORMED.of("YAML", yaml.getProblem()));
-        }
         String message = e.getOriginalMessage() == null ? "" : e.getOriginalMessage();
         String first = message.lines().findFirst().orElse("unexpected end of file");
         if (e instanceof StreamConstraintsException) {

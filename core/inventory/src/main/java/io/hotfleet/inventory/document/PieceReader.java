@@ -41,6 +41,17 @@ final class PieceReader {
         return lineOfCell > 0 ? lineOfCell : location == null ? 1 : Math.max(1, location.getLineNr());
     }
 
+    /// The text of the current key or value. In YAML, typographic quotation marks count as straight ones.
+    String text(String parsed, Location place) {
+        if (!(parser instanceof YAMLParser) || parsed == null) {
+            return parsed;
+        }
+        // A value that has real quotation marks is longer in the file than its text.
+        long written = parser.currentLocation().getCharOffset()
+                - parser.currentTokenLocation().getCharOffset();
+        return written == parsed.codePointCount(0, parsed.length()) ? YamlInput.unquoted(parsed, place) : parsed;
+    }
+
     private Value read(Location place) throws IOException {
         if (--valuesLeft < 0) {
             throw place.invalid("has more than " + VALUES_MAX + " values");
@@ -52,7 +63,7 @@ final class PieceReader {
         return switch (parser.currentToken()) {
             case START_OBJECT -> mapping(place);
             case START_ARRAY -> sequence(place);
-            case VALUE_STRING -> new Value.Scalar(place, parser.getText());
+            case VALUE_STRING -> new Value.Scalar(place, text(parser.getText(), place));
             case VALUE_TRUE -> new Value.Scalar(place, true);
             case VALUE_FALSE -> new Value.Scalar(place, false);
             case VALUE_NULL -> new Value.Scalar(place, null);
@@ -73,7 +84,7 @@ final class PieceReader {
     private Value mapping(Location place) throws IOException {
         Map<String, Value> fields = new LinkedHashMap<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            String name = parser.currentName();
+            String name = text(parser.currentName(), place);
             Location field = place.field(name, line(parser.currentTokenLocation()));
             parser.nextToken();
             if (fields.put(name, read(field)) != null) {

@@ -3,38 +3,60 @@ package io.hotfleet.inventory.document;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import java.util.Optional;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BoundedInputStream;
 
 /// An open text file: its beginning can be looked at before it is read as a stream.
 public final class TextFile implements AutoCloseable {
     static final int HEAD_CHARS_MAX = 65_536;
     static final int LINE_CHARS_MAX = 65_536;
-    /// A line of YAML may be a list of all machines.
-    static final int YAML_LINE_CHARS_MAX = 4 << 20;
-
     static final long YAML_BYTES_MAX = 16L << 20;
     static final long FILE_BYTES_MAX = 512L << 20;
 
     private final String name;
-    private final StrictReader strict;
+    private final Charset encoding;
     private BufferedReader reader;
     private String head;
 
-    private TextFile(String name, StrictReader strict) {
+    private TextFile(String name, InputStream content) throws IOException {
+        byte[] sample = content.readNBytes(Encodings.SAMPLE_BYTES_MAX);
         this.name = name;
-        this.strict = strict;
-        this.reader = new BufferedReader(strict);
+        this.encoding = Encodings.of(sample);
+        InputStream bytes = BoundedInputStream.builder()
+                .setInputStream(new SequenceInputStream(new ByteArrayInputStream(sample), content))
+                .setMaxCount(FILE_BYTES_MAX + 1)
+                .setOnMaxCount((max, count) -> {
+                    throw tooLarge(name, FILE_BYTES_MAX);
+                })
+                .get();
+        // Other code pages use bytes that Windows-1252 leaves undefined. They cost an accent, and not the file.
+        CharsetDecoder decoder = encoding.newDecoder().onUnmappableCharacter(CodingErrorAction.REPLACE);
+        this.reader = new BufferedReader(new InputStreamReader(bytes, decoder));
+        reader.mark(1);
+        if (reader.read() != ByteOrderMark.UTF_BOM) {
+            reader.reset();
+        }
     }
 
     public static TextFile open(Source source) {
+        InputStream content = null;
         try {
-            return new TextFile(
-                    source.name(),
-                    new StrictReader(source.name(), source.opener().open()));
+            content = source.opener().open();
+            return new TextFile(source.name(), content);
         } catch (IOException e) {
+            IOUtils.closeQuietly(content);
             throw unreadable(source.name(), e);
         }
     }
@@ -70,10 +92,13 @@ public final class TextFile implements AutoCloseable {
         }
     }
 
-    /// Removes what surrounds pasted data, such as a Markdown fence. Call this before reading.
+    /// Removes what a tool prints around its data, such as Ansible's warnings. Call this before reading.
     ///
     /// @return whether there is any such text
     public boolean unwrap() {
+        if (head().stripLeading().startsWith("```")) {
+            throw new FleetInvalid(name + ": begins with a Markdown fence: remove the lines with ```");
+        }
         Optional<Unwrapped> inner = Unwrapped.of(head(), reader);
         if (inner.isPresent()) {
             reader = new BufferedReader(inner.get());
@@ -107,14 +132,17 @@ public final class TextFile implements AutoCloseable {
 
     /// The encoding that had to be assumed because the file is not Unicode.
     public Optional<Charset> codePage() {
-        return Optional.ofNullable(strict.codePage());
+        return Optional.of(encoding).filter(Encodings.CODE_PAGE::equals);
     }
 
-    void limitBytes(long bytesMax) {
-        strict.limitBytes(bytesMax);
+    static FleetInvalid tooLarge(String name, long bytesMax) {
+        return new FleetInvalid(name + ": is larger than " + (bytesMax >> 20) + " MiB: split the file");
     }
 
     public static FleetInvalid unreadable(String name, IOException e) {
+        if (e instanceof CharacterCodingException) {
+            return new FleetInvalid(name + ": mixes encodings, or is cut off in a character: save the file as UTF-8");
+        }
         String why = e.getMessage() == null || e.getMessage().equals(name)
                 ? e.getClass().getSimpleName()
                 : e.getMessage();

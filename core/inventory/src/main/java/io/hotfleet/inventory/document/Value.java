@@ -110,7 +110,7 @@ public sealed interface Value {
             if (pattern.matcher(text).matches()) {
                 return text;
             }
-            if (text.chars().anyMatch(PastedText::isNoBreakSpace)
+            if (text.chars().anyMatch(YamlInput::isNoBreakSpace)
                     && pattern.matcher(PlainText.of(text)).matches()) {
                 return PlainText.of(text);
             }

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import io.hotfleet.inventory.FleetInvalid;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.function.Consumer;
+import org.apache.commons.io.function.IOSupplier;
 
 /// Reads located values off a JSON or YAML stream, one piece at a time: a long list never stands in memory as a whole.
 ///
@@ -17,16 +17,22 @@ import java.util.function.Consumer;
 public final class ValueReader implements AutoCloseable {
     private final String file;
     private final JsonParser parser;
+    private final Reader text;
     private final PieceReader pieces;
 
-    private ValueReader(String file, Reader text, JsonFactory factory, int lineOfCell) {
+    private ValueReader(String file, Reader text, IOSupplier<JsonParser> parsing, int lineOfCell) {
         this.file = file;
+        this.text = text;
         try {
-            parser = factory.createParser(text);
+            parser = parsing.get();
         } catch (IOException e) {
             throw TextFile.unreadable(file, e);
         }
         pieces = new PieceReader(parser, lineOfCell);
+    }
+
+    private ValueReader(String file, Reader text, JsonFactory factory, int lineOfCell) {
+        this(file, text, () -> factory.createParser(text), lineOfCell);
     }
 
     public static ValueReader json(TextFile file) {
@@ -39,8 +45,8 @@ public final class ValueReader implements AutoCloseable {
     }
 
     public static ValueReader yaml(TextFile file) {
-        file.limitBytes(TextFile.YAML_BYTES_MAX);
-        return new ValueReader(file.name(), new PastedText(file.name(), file.reader()), Parsers.Yaml.FACTORY, 0);
+        YamlInput input = new YamlInput(file.name(), file.reader());
+        return new ValueReader(file.name(), input, input::parse, 0);
     }
 
     /// The value that a text inside another file spells as JSON: a cell of a table.
@@ -68,7 +74,7 @@ public final class ValueReader implements AutoCloseable {
     /// The name of the field that the current token stands at.
     public String fieldName() {
         try {
-            return parser.currentName();
+            return pieces.text(parser.currentName(), place(""));
         } catch (IOException e) {
             throw failed(e);
         }
@@ -101,12 +107,17 @@ public final class ValueReader implements AutoCloseable {
     }
 
     private FleetInvalid failed(IOException e) {
-        return e instanceof JsonProcessingException syntax
-                ? Parsers.malformed(
-                        new Location(file, pieces.line(syntax.getLocation()), ""),
-                        parser instanceof YAMLParser ? "YAML" : "JSON",
-                        syntax)
-                : TextFile.unreadable(file, e);
+        if (!(e instanceof JsonProcessingException syntax)) {
+            return TextFile.unreadable(file, e);
+        }
+        // The YAML parser wraps the failures of its input.
+        if (e.getCause() != null && e.getCause().getCause() instanceof IOException unread) {
+            return TextFile.unreadable(file, unread);
+        }
+        Location place = new Location(file, pieces.line(syntax.getLocation()), "");
+        return text instanceof YamlInput yaml
+                ? Parsers.malformedYaml(place, syntax, yaml.firstLineWithQuote())
+                : Parsers.malformed(place, "JSON", syntax);
     }
 
     @Override

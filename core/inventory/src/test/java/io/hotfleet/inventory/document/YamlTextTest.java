@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// In the texts of these tests, `~` is a no-break space and `¶` the end of a line.
 class YamlTextTest {
@@ -28,25 +29,36 @@ class YamlTextTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
-    "a~“b”"                     | a~“b”
-    '„a“, it''s~so'             | „a“, it's~so
+    "a~“b”"                     | a “b”
+    "a\\u00a0b"                 | a~b
+    "“Audit”"                   | “Audit”
+    '„a“, it''s~so'             | „a“, it's so
     "5”, or \\"7”\\""           | 5”, or "7”"
     „Abschluss“ 2026            | „Abschluss“ 2026
     „A“ und „B“                 | „A“ und „B“
-    Ticket~#12~offen            | Ticket~#12~offen
-    Grund:~Umzug                | Grund:~Umzug
     erst¶        'tis “so”      | erst 'tis “so”
-    >-¶        “a”¶        b~c  | “a” b~c
+    >-¶        “a”¶        b~c  | “a” b c
     "a¶        “b”¶        c"   | a “b” c
     “year end”                  | year end
-    „year~end“~~# it's pasted   | year~end
-    "year end”                  | year end
+    „year~end“~~# it's pasted   | year end
     “Projekt „Alpha“, 2026”     | Projekt „Alpha“, 2026
     """)
     void onlyWhatSurroundsAValueIsRepaired(String written, String expected) {
         Fleet fleet = Sources.read(
                 text(FREEZES + "    - from: 2027-02-10\n      reason: " + written + "\n~~~~~~to:~“2027-02-11”~\n"));
         assertThat(reason(fleet)).isEqualTo(text(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
+    reason: “Ticket #12”  | begins with the typographic quotation mark “: put straight ones
+    {reason: „a, b“}      | begins with the typographic quotation mark „: put straight ones
+    reason: “Grund: Umzug” | begins with the typographic quotation mark “: put straight ones
+    reason: "year end”    | replace typographic quotation marks, as in line 4, with straight ones
+    """)
+    void typographicQuotesThatCannotBeRemovedAreNamed(String written, String message) {
+        assertThatThrownBy(() -> Sources.read(FREEZES + "    - " + written + "\n"))
+                .hasMessageContaining(message);
     }
 
     @Test
@@ -75,13 +87,12 @@ class YamlTextTest {
     f.yaml | fleet: a¶#             | x      | 100000  | f.yaml:2: has more than 65536 characters
     f.yaml | fleet: a #             | x      | 100000  | f.yaml:1: has more than 65536 characters
     f.yaml | fleet: a¶zone:         | ~      | 100000  | f.yaml:2: has more than 65536 characters
-    f.yaml | fleet: "               | x¶     | 100000  | has more than 65536 characters
-    f.yaml | fleet: >¶              | ~x¶    | 100000  | has more than 65536 characters
-    f.yaml | servers: [             | a,     | 2500000 | f.yaml:1: has more than 4194304 characters, which is the limit for a line
-    t.csv  | name,note¶a,b¶c,       | x      | 5000000 | exceeds a limit for CSV
-    t.csv  | name,note¶a,b¶c,       | ,      | 5000000 | t.csv:3: has more than 500 columns
+    f.yaml | fleet: a¶#             | x,     | 8000000 | f.yaml:2: has more than 65536 characters
+    f.yaml | fleet: "               | x      | 16000000 | f.yaml:1: has more than 65536 characters
+    t.csv  | name,note¶a,b¶c,       | x      | 16000000 | exceeds a limit for CSV
+    t.csv  | name,note¶a,b¶c,       | ,      | 16000000 | t.csv:3: has more than 500 columns
     t.csv  | name,note¶             | x      | 2000000 | t.csv:2: exceeds a limit for CSV
-    f.json | {"fleet": "            | x      | 5000000 | exceeds the maximum allowed (1048576)
+    f.json | {"fleet": "            | x      | 16000000 | exceeds the maximum allowed (1048576)
     t.txt  | Name Note¶---- ----¶a    b c¶ | ~~~~~some more words¶ | 5000 | t.txt:3: has more than 65536 characters
     """)
     void overlongTextIsRefusedBeforeMostOfItIsRead(
@@ -91,7 +102,14 @@ class YamlTextTest {
         int size = content.available();
         assertThatThrownBy(() -> FleetReader.read(List.of(new Source(name, () -> content))))
                 .hasMessageContaining(message);
-        assertThat(size - content.available()).isLessThan(TextFile.YAML_LINE_CHARS_MAX + 100_000);
+        assertThat(size - content.available()).isLessThanOrEqualTo(Encodings.SAMPLE_BYTES_MAX);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fleet: \"", "fleet: >\n", "fleet: a\n"})
+    void overlongValueOfManyLinesIsRefused(String start) {
+        assertThatThrownBy(() -> Sources.read(start + " x\n".repeat(500_000) + " \"\nservers: [a]"))
+                .hasMessageContaining("is not accepted");
     }
 
     @Test

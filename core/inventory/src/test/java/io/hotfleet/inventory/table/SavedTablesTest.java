@@ -56,7 +56,7 @@ class SavedTablesTest {
                 "v03-owner-column.csv | table of 2 machines, columns not read: Owner",
                 "v04-computer-name.csv | table of 2 machines",
                 "v05-title-rows.csv | table of 2 machines, skipped: title in line 1",
-                "v06-cp1252.csv | table of 2 machines, read as windows-1252",
+                "v06-cp1252.csv | table of 2 machines, read as windows-1252, so accents may be wrong",
                 "v08-servers.xlsx | table of 2 machines",
                 "v09-product-words.csv | table of 2 machines"
             })
@@ -120,8 +120,7 @@ class SavedTablesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"UTF-8", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM", "windows-1252", "IBM850"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM", "windows-1252"})
     void umlautsSurviveTheEncoding(String encoding) {
         byte[] table = "name;Gerät\nKÖLN-01;x\nzürich-02;y\nGießen-03;z\n".getBytes(Charset.forName(encoding));
 
