@@ -4,7 +4,7 @@ import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
-import io.hotfleet.inventory.table.ColumnChoices;
+import io.hotfleet.inventory.propose.ColumnChoices;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.client.InputFile;
 import java.util.ArrayList;

@@ -21,6 +21,9 @@ public record Source(String name, Opener opener, List<String> columns) {
     @FunctionalInterface
     public interface Opener {
         InputStream open() throws IOException;
+
+        /// Called again and again while the file is read. It throws to end a reading that nobody waits for any more.
+        default void requireWanted() {}
     }
 
     /// The same files by the names that tell them apart: where they lie on a disk is no part of what they tell. Files

@@ -3,7 +3,7 @@ package io.hotfleet.apply;
 import io.hotfleet.assessment.UnknownMachine;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
-import io.hotfleet.inventory.table.ColumnChoices;
+import io.hotfleet.inventory.propose.ColumnChoices;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import java.nio.file.Files;

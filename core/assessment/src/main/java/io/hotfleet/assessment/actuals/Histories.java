@@ -1,8 +1,8 @@
 package io.hotfleet.assessment.actuals;
 
 import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.propose.ColumnChoices;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.windows.HostNames;
 import java.util.ArrayList;
 import java.util.Collection;

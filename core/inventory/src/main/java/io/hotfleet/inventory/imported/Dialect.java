@@ -54,7 +54,7 @@ public enum Dialect {
             status (agent)?status
             """);
 
-    private final String title;
+    public final String title;
     private final Set<String> marks;
     private final Map<String, Pattern> fields;
 
@@ -75,7 +75,7 @@ public enum Dialect {
                 .findFirst();
     }
 
-    String title() {
+    public String title() {
         return title;
     }
 
@@ -85,7 +85,7 @@ public enum Dialect {
     }
 
     /// The translated fields, and those that a script has added to name the machine.
-    Row translate(Row row) {
+    public Row translate(Row row) {
         Map<String, Value> translated = new HashMap<>();
         translated.put(this == AZCMAGENT ? "resourceName" : "CsDomainRole", new Value.Scalar(row.place(), null));
         for (Row part : Stream.concat(Stream.of(row), row.rows("ansible_facts").stream())

@@ -45,7 +45,7 @@ public enum RowKind {
     /// The output of commands that run on the machine. Its rows may leave the machine's name to the file name.
     public static final Set<RowKind> OF_ONE_MACHINE = Set.of(DEVICE_GUARD, COMPUTER_INFO, REGISTRY, HOT_FIX);
 
-    static final String ACCEPTED = "rows of Resource Graph (microsoft.hybridcompute/machines,"
+    public static final String ACCEPTED = "rows of Resource Graph (microsoft.hybridcompute/machines,"
             + " microsoft.compute/virtualmachines), azcmagent show -j, Win32_DeviceGuard, Get-ComputerInfo,"
             + " Confirm-SecureBootUEFI, Get-HotFix, registry values, Get-ClusterNode, Get-ClusterQuorum,"
             + " Get-ClusterGroup, Get-WUHistory, systeminfo, and the machine lists of management tools";
@@ -57,14 +57,14 @@ public enum RowKind {
     }
 
     /// A script may combine the fields of several commands in one object.
-    static List<RowKind> ofCommands(Row row) {
+    public static List<RowKind> ofCommands(Row row) {
         return Stream.of(DEVICE_GUARD, COMPUTER_INFO, HOT_FIX, REGISTRY)
                 .filter(kind -> !Collections.disjoint(row.keys(), kind.marks))
                 .toList();
     }
 
     /// Null where nothing tells what the row is.
-    static RowKind of(Row row) {
+    public static RowKind of(Row row) {
         return ResourceType.name(row) == null ? ofKeys(row.keys()) : RESOURCE;
     }
 

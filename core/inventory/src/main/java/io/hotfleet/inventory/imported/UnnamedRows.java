@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
 /// A row without a name belongs to the machine that the file is named after, but only if no other row names another
 /// machine. That is known at the end of the file, so such rows wait here.
 @NullMarked
-final class UnnamedRows {
+public final class UnnamedRows {
     private static final int WAITING_MAX = 20_000;
 
     private final @Nullable String machineOfFile;
     private final List<Row> waiting = new ArrayList<>();
     private boolean othersNamed;
 
-    UnnamedRows(String file) {
+    public UnnamedRows(String file) {
         this.machineOfFile = FileName.machine(file);
     }
 
     /// Whether the row has to wait.
-    boolean holds(Row row) {
+    public boolean holds(Row row) {
         String machine = row.machineOr(
                 row.text("CimSystemProperties", "ServerName"), "CsDNSHostName", "CsName", "CsCaption", "__SERVER");
         if (machine != null) {
@@ -40,7 +40,7 @@ final class UnnamedRows {
         return true;
     }
 
-    void release(Consumer<Row> accept, Consumer<Row> reject) {
+    public void release(Consumer<Row> accept, Consumer<Row> reject) {
         waiting.forEach(othersNamed ? reject : accept);
     }
 }

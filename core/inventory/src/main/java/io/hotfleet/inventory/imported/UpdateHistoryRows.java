@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// An update that was both installed and removed is listed without a date. The KB is then unknown if it depends on it.
 @NullMarked
-final class UpdateHistoryRows {
+public final class UpdateHistoryRows {
     private record Installation(String machine, String kb) {}
 
     private final InventoryFile inventory;
@@ -31,12 +31,12 @@ final class UpdateHistoryRows {
     private final Map<Installation, Map<String, Value>> installed = new LinkedHashMap<>();
     private final Set<Installation> removed = new HashSet<>();
 
-    UpdateHistoryRows(InventoryFile inventory, HotFixRows hotFixes) {
+    public UpdateHistoryRows(InventoryFile inventory, HotFixRows hotFixes) {
         this.inventory = inventory;
         this.hotFixes = hotFixes;
     }
 
-    void row(Row row) {
+    public void row(Row row) {
         String machine = Objects.requireNonNullElseGet(
                 row.machine(), () -> FileName.require(inventory.name(), "history", "machine"));
         if (!machines.contains(machine)) {
@@ -65,7 +65,7 @@ final class UpdateHistoryRows {
         }
     }
 
-    void finish() {
+    public void finish() {
         installed.forEach((installation, fields) -> {
             if (removed.contains(installation)) {
                 fields.remove("InstalledOn");

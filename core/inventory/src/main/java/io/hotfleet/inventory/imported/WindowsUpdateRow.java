@@ -95,7 +95,7 @@ public record WindowsUpdateRow(String title, String kb, Outcome outcome, String 
     }
 
     /// Whether the row has a result, and it is not that the update is installed.
-    static boolean deniesInstallation(Row row) {
+    public static boolean deniesInstallation(Row row) {
         return !text(row, RESULTS).isEmpty() && outcome(row) != Outcome.INSTALLED;
     }
 

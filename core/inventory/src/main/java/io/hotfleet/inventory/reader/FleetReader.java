@@ -5,7 +5,6 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableChoices;
-import io.hotfleet.domain.message.InputText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.vendor.ImageList;
 import io.hotfleet.domain.vendor.VendorData;
@@ -18,7 +17,8 @@ import io.hotfleet.inventory.document.ListText;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.document.TextFile;
 import io.hotfleet.inventory.fleetfile.FleetFile;
-import io.hotfleet.inventory.imported.ImportedFile;
+import io.hotfleet.inventory.grid.FileKind;
+import io.hotfleet.inventory.grid.GridFile;
 import io.hotfleet.inventory.merge.ColumnFindings;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.Merge;
@@ -26,7 +26,8 @@ import io.hotfleet.inventory.merge.OmittedFacts;
 import io.hotfleet.inventory.merge.ReadOptions;
 import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.merge.Unread;
-import io.hotfleet.inventory.table.ColumnChoices;
+import io.hotfleet.inventory.propose.ColumnChoices;
+import io.hotfleet.inventory.propose.Sheets;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.inventory.windows.FileName;
 import io.hotfleet.inventory.windows.SecureBootFile;
@@ -107,7 +108,7 @@ public final class FleetReader {
         return selection(
                 sources,
                 Source.shortlyNamed(sources).stream()
-                        .filter(TableSurvey::isFleetFile)
+                        .filter(GridFile::isFleetFile)
                         .flatMap(source -> read(source, options, ColumnChoices.of(sources)).stream())
                         .toList(),
                 live);
@@ -134,20 +135,20 @@ public final class FleetReader {
     ///
     /// @param notes receives a diagnostic if the export is incomplete
     public static void rows(Source source, ColumnChoices choices, Consumer<Row> rows, Consumer<Diagnostic> notes) {
-        OpenSource.read(
+        GridFile.read(
                 source,
-                workbook -> {
-                    new Sheets(source.name(), workbook, choices, TableSelection.none()).rows(rows);
+                choices::isHeading,
+                grids -> {
+                    new Sheets(source.name(), grids, choices, TableSelection.none())
+                            .eachTable(table -> table.rows(rows));
                     return true;
                 },
-                file -> {
-                    file.unwrap();
-                    switch (FileKind.of(file)) {
+                (file, kind, remarks) -> {
+                    switch (kind) {
                         case LIST -> new ListText(file).read(row -> rows.accept(choices.named(row)), line -> {});
-                        case ROWS -> ImportedFile.rows(file, row -> rows.accept(choices.named(row)), notes);
-                        case TABLE -> Table.of(file, choices).rows(rows);
                         case FLEET_YAML, FLEET_JSON ->
                             refuse(file.name() + ": is a fleet file, but an export is needed");
+                        default -> ImportedFile.rows(file, row -> rows.accept(choices.named(row)), notes);
                     }
                     return true;
                 });
@@ -255,31 +256,26 @@ public final class FleetReader {
         throw new FleetInvalid(why);
     }
 
-    /// A workbook may have several tables.
     private static List<InventoryFile> read(Source source, ReadOptions options, ColumnChoices choices) {
-        return OpenSource.read(
+        return GridFile.read(
                 source,
-                workbook -> new Sheets(source.name(), workbook, choices, options.selection()).read(options),
-                file -> List.of(text(file, options, choices)));
+                choices::isHeading,
+                grids -> TableReader.read(source.name(), grids, options, choices),
+                (file, kind, remarks) -> {
+                    InventoryFile inventory = text(file, kind, options, choices);
+                    remarks.get().forEach(inventory.tally()::remark);
+                    return List.of(inventory);
+                });
     }
 
-    private static InventoryFile text(TextFile file, ReadOptions options, ColumnChoices choices) {
-        boolean wrapped = file.unwrap();
-        if (SecureBootFile.matches(file)) {
-            return SecureBootFile.read(file, options);
-        }
-        InventoryFile inventory =
-                switch (FileKind.of(file)) {
-                    case FLEET_YAML -> FleetFile.yaml(file, options);
-                    case FLEET_JSON -> FleetFile.json(file, options);
-                    case ROWS -> ImportedFile.json(file, options, choices);
-                    case LIST -> ImportedFile.list(file, options, choices);
-                    case TABLE -> Table.of(file, choices).read(options);
-                };
-        if (wrapped) {
-            inventory.tally().remark(InputText.TEXT_AROUND_IGNORED.of());
-        }
-        file.codePage().ifPresent(codePage -> inventory.tally().remark(InputText.READ_AS_CHARSET.of(codePage.name())));
-        return inventory;
+    private static InventoryFile text(TextFile file, FileKind kind, ReadOptions options, ColumnChoices choices) {
+        return switch (kind) {
+            case FLEET_YAML -> FleetFile.yaml(file, options);
+            case FLEET_JSON -> FleetFile.json(file, options);
+            case SECURE_BOOT -> SecureBootFile.read(file, options);
+            case LIST -> ImportedFile.list(file, options, choices);
+            case ROWS -> ImportedFile.json(file, options, choices);
+            case TABLE -> throw new IllegalArgumentException(file.name() + " is a table");
+        };
     }
 }

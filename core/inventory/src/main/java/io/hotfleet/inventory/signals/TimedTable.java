@@ -7,7 +7,7 @@ import io.hotfleet.inventory.document.CsvReader;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Separators;
-import io.hotfleet.inventory.reader.OpenSource;
+import io.hotfleet.inventory.grid.OpenSource;
 import io.hotfleet.inventory.workbook.Workbook;
 import java.io.BufferedInputStream;
 import java.io.IOException;

@@ -41,11 +41,13 @@ import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.grid.GridFile;
+import io.hotfleet.inventory.grid.KeptFile;
 import io.hotfleet.inventory.merge.ControllerNames;
 import io.hotfleet.inventory.merge.RoleSides;
-import io.hotfleet.inventory.reader.TableSurvey;
+import io.hotfleet.inventory.propose.ColumnChoices;
+import io.hotfleet.inventory.propose.TableSurvey;
 import io.hotfleet.inventory.setup.FleetText;
-import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.rehearsal.FleetPaces;
 import io.hotfleet.rehearsal.setup.ScheduledRings.Draft;
 import io.hotfleet.windows.HostName;
@@ -150,11 +152,12 @@ public record FleetSetup(
     /// @param accepts sees each question about a column, and returns whether to give its proposed answer
     public SetupProposal propose(List<Source> files, Context context, Predicate<ColumnQuestion> accepts) {
         checkAnswers();
-        return propose(files, context, accepts, List.of());
+        return propose(KeptFile.all(files), context, accepts, List.of());
     }
 
     /// The same, but servers without a window are no error. The proposal then has no fleet file, and names them.
-    public SetupProposal proposeOrDescribe(List<Source> files, Context context, Predicate<ColumnQuestion> accepts) {
+    public SetupProposal proposeOrDescribe(List<Source> sources, Context context, Predicate<ColumnQuestion> accepts) {
+        List<Source> files = KeptFile.all(sources);
         try {
             return propose(files, context, accepts);
         } catch (InvalidInput e) {
@@ -169,12 +172,13 @@ public record FleetSetup(
     /// @param guesses the questions whose proposed answers the files already have
     private SetupProposal propose(
             List<Source> files, Context context, Predicate<ColumnQuestion> accepts, List<ColumnQuestion> guesses) {
-        boolean hasFleetFile = files.stream().anyMatch(TableSurvey::isFleetFile);
+        boolean hasFleetFile = files.stream().anyMatch(GridFile::isFleetFile);
         Optional<Policy> live = hasFleetFile ? Optional.empty() : context.live().apply(fleet);
         boolean isNew = !hasFleetFile && live.isEmpty();
-        TableReading reading = new TableReading(
-                files, context.vendor(), name -> (hasFleetFile ? context.live().apply(name) : live)
-                        .orElse(Policy.DEFAULT));
+        TableReading reading = new TableReading(files, guesses, context.vendor(), name -> (hasFleetFile
+                        ? context.live().apply(name)
+                        : live)
+                .orElse(Policy.DEFAULT));
         List<TableSurvey.Found> columns = List.of();
         Fleet tables = null;
         String problem;
@@ -273,7 +277,7 @@ public record FleetSetup(
                 result == null ? List.of() : ServiceAnswers.withoutWitness(result),
                 problemMessage,
                 scheduled == null ? Map.of() : reading.spellings(scheduled.order()),
-                reading.mapping(tables, guesses),
+                reading.mapping(tables),
                 scheduled == null
                         ? List.of()
                         : scheduled.withoutWindow().stream().limit(NAMES_MAX).toList(),

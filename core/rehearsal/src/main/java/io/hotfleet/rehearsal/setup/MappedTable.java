@@ -10,10 +10,13 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.fact.SystemName;
-import io.hotfleet.inventory.reader.SurveyedTable;
-import io.hotfleet.inventory.reader.SurveyedTable.Meaning;
-import io.hotfleet.inventory.table.Column;
-import io.hotfleet.inventory.table.StateCells;
+import io.hotfleet.inventory.mapping.CellAnswers;
+import io.hotfleet.inventory.mapping.Column;
+import io.hotfleet.inventory.mapping.Detail;
+import io.hotfleet.inventory.mapping.MappedColumn;
+import io.hotfleet.inventory.mapping.Meaning.Use;
+import io.hotfleet.inventory.propose.SurveyedTable;
+import io.hotfleet.inventory.read.StateCells;
 import io.hotfleet.rehearsal.setup.ValueMeanings.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,10 +30,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the mapping of one table from its survey and from what the reading has made of its rows.
+/// Shows a table's mapping, with examples of its cells and with what has become of its rows.
 final class MappedTable {
     private static final int EXAMPLES = 3;
     private static final int CELL_CHARS_MAX = 200;
+    private static final Set<Use> WITHOUT_EFFECT = Set.of(new Use(ColumnUse.IGNORE), new Use(ColumnUse.CONFIRM));
 
     /// The order in which rows are shown.
     private enum Urgency {
@@ -39,6 +43,9 @@ final class MappedTable {
         LEFT_OUT,
         READ
     }
+
+    /// @param label empty if the column is not read
+    private record Meaning(String label, Origin origin) {}
 
     private record Judged(
             SurveyedTable.Row row,
@@ -53,44 +60,48 @@ final class MappedTable {
     private final Map<Integer, Map<String, Value>> values = new HashMap<>();
 
     private final Map<Urgency, List<Judged>> rows = new EnumMap<>(Urgency.class);
-    private int groups = -1;
+    private final int groups;
     private int doubtfulRows;
     private int leftOutRows;
 
-    /// @param defaults the choices that the set-up makes by a column's heading
-    MappedTable(SurveyedTable table, ValueMeanings known, RowOutcomes outcomes, Set<String> defaults) {
+    MappedTable(SurveyedTable table, ValueMeanings known, RowOutcomes outcomes) {
         this.table = table;
         this.outcomes = outcomes;
+        this.groups = table.mapping().index(Column.Other.RING);
         for (int index = 0; index < table.width(); index++) {
-            Meaning meaning = meaning(index, known, defaults);
+            Meaning meaning = meaning(index, known);
             meanings.add(meaning);
             Optional<Kind> kind = Kind.of(meaning.label());
-            if (kind.isPresent()) {
+            // Such an environment only separates the groups that are proposed, so any word will do.
+            boolean onlyHeaded = kind.equals(Optional.of(Kind.ENVIRONMENT)) && meaning.origin() == Origin.KNOWN;
+            if (kind.isPresent() && !onlyHeaded) {
                 Map<String, Value> listed = new LinkedHashMap<>();
                 for (String cell : table.values(index).keySet()) {
                     listed.put(cell, known.of(kind.get(), table, index, cell));
                 }
                 values.put(index, listed);
-                groups = kind.get() == Kind.GROUP || kind.get() == Kind.ENVIRONMENT ? index : groups;
             }
         }
     }
 
-    private Meaning meaning(int index, ValueMeanings known, Set<String> defaults) {
-        Meaning found = table.meaning(index);
-        if (found.label().isEmpty()) {
-            return asStates(index, known).orElse(found);
+    /// The first meaning that has an effect. Answers about its cells come before a meaning that only qualifies.
+    private Meaning meaning(int index, ValueMeanings known) {
+        MappedColumn column = table.mapping().columns().get(index);
+        Optional<MappedColumn.Assigned> first = column.meanings().stream()
+                .filter(assigned -> !WITHOUT_EFFECT.contains(assigned.meaning()))
+                .findFirst();
+        Optional<Meaning> mapped =
+                first.map(assigned -> new Meaning(assigned.meaning().label(), assigned.origin()));
+        if (first.isPresent() && !(first.get().meaning() instanceof Detail)) {
+            boolean keptApartByGuess = table.values(index).keySet().stream()
+                    .map(cell -> TableAnswers.value(table.heading(index), cell, TableAnswers.KEEP_APART))
+                    .anyMatch(known.guessed()::contains);
+            return keptApartByGuess ? new Meaning(mapped.orElseThrow().label(), Origin.GUESS) : mapped.orElseThrow();
         }
-        String choice = TableAnswers.column(table.heading(index), found.label());
-        boolean guessed = known.guessed().contains(choice)
-                || known.guessed().contains(ColumnUse.CONFIRM.of(table.heading(index)))
-                || table.values(index).keySet().stream()
-                        .map(cell -> TableAnswers.value(table.heading(index), cell, TableAnswers.KEEP_APART))
-                        .anyMatch(known.guessed()::contains);
-        Origin unasked = defaults.contains(choice) ? Origin.KNOWN : found.origin();
-        boolean unread =
-                Set.of(ColumnUse.IGNORE.label(), ColumnUse.CONFIRM.label()).contains(found.label());
-        return new Meaning(unread ? "" : found.label(), guessed ? Origin.GUESS : unasked);
+        Origin unread = column.meanings().isEmpty()
+                ? Origin.NONE
+                : column.meanings().getFirst().origin();
+        return asStates(index, known).or(() -> mapped).orElse(new Meaning("", unread));
     }
 
     /// A column is one of states if its cells keep rows or leave them out.
@@ -134,7 +145,7 @@ final class MappedTable {
             if (value != null
                     && value.meaning().equals(TableAnswers.LEAVE_OUT)
                     && StateCells.isOutOfService(value.text())) {
-                String cell = StateCells.shown(table.heading(index), value.text());
+                String cell = CellAnswers.named(table.heading(index), value.text());
                 return new Judged(row, Outcome.LEFT_OUT, SetupText.CELL_LEFT_OUT.of(cell));
             }
         }

@@ -1,5 +1,6 @@
 package io.hotfleet.rehearsal.setup;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.apply.ChangeWords;
@@ -19,7 +20,9 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.merge.CommonWindow;
-import io.hotfleet.inventory.table.WindowCells;
+import io.hotfleet.inventory.merge.RingCells;
+import io.hotfleet.inventory.propose.PatchGroups;
+import io.hotfleet.inventory.read.WindowCells;
 import io.hotfleet.rehearsal.setup.PlannedMonth.Wait;
 import io.hotfleet.rehearsal.setup.RingLayout.Batches;
 import io.hotfleet.rehearsal.setup.RingLayout.Group;
@@ -135,7 +138,7 @@ final class ScheduledRings {
 
     /// The patch groups in the order of their rings.
     List<String> order() {
-        List<String> chosen = PatchGroups.ordered(List.copyOf(members.keySet()), answers.order());
+        List<String> chosen = ordered(List.copyOf(members.keySet()), answers.order());
         return members.isEmpty() || !chosen.isEmpty() ? chosen : suggestedOrder();
     }
 
@@ -634,5 +637,18 @@ final class ScheduledRings {
     /// Without the fleet's zone, so that it follows a change of that.
     private String text(Slot slot) {
         return Window.of(slot.window()).text().replace(" " + base.zoneId().getId(), "");
+    }
+
+    /// The groups in the user's order; empty if there is none.
+    private static List<String> ordered(List<String> groups, GroupOrder order) {
+        List<List<String>> chosen = order.groups().stream()
+                .map(name -> RingCells.rings(groups, name))
+                .toList();
+        if (!chosen.isEmpty()
+                && (chosen.size() != groups.size()
+                        || !groups.stream().map(List::of).allMatch(chosen::contains))) {
+            throw new InvalidInput(order.pointer(), "must name each patch group once; the tables have " + groups);
+        }
+        return chosen.stream().map(List::getFirst).toList();
     }
 }

@@ -11,6 +11,7 @@ import io.hotfleet.domain.Product;
 import io.hotfleet.domain.apply.SetupProposal.Omission;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.apply.TableMapping;
+import io.hotfleet.domain.apply.TableMapping.Origin;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.ColumnQuestion;
@@ -28,18 +29,22 @@ import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.PlainText;
+import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.merge.RingCells;
 import io.hotfleet.inventory.merge.TableSelection;
+import io.hotfleet.inventory.propose.ColumnChoices;
+import io.hotfleet.inventory.propose.PatchGroups;
+import io.hotfleet.inventory.propose.SetupQuestions;
+import io.hotfleet.inventory.propose.SurveyedTable;
+import io.hotfleet.inventory.propose.TableSurvey;
+import io.hotfleet.inventory.propose.UnknownColumns;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.inventory.reader.SurveyedTable;
-import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.setup.FleetText;
-import io.hotfleet.inventory.table.Column;
-import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.windows.HostName;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,11 +84,18 @@ final class TableReading {
     private List<TableSurvey.Found> columns = List.of();
     private List<SurveyedTable> tables = List.of();
 
-    /// The choices that the set-up has made by a column's heading.
-    private final Set<String> defaults = new HashSet<>();
+    private final List<ColumnQuestion> guesses;
+
+    /// The choices that the set-up has made by itself: its guesses, and those that follow from a heading.
+    private final Map<String, Origin> authors = new HashMap<>();
 
     /// @param live returns [Policy#DEFAULT] for a fleet that does not exist
-    TableReading(List<Source> files, VendorData vendor, Function<String, Policy> live) {
+    /// @param guesses the questions whose proposed answers are among the choices of the files
+    TableReading(List<Source> files, List<ColumnQuestion> guesses, VendorData vendor, Function<String, Policy> live) {
+        this.guesses = guesses;
+        guesses.stream()
+                .flatMap(guess -> guess.proposed().stream())
+                .forEach(choice -> authors.put(PlainText.unwrapped(choice), Origin.GUESS));
         this.files = files;
         this.vendor = vendor;
         this.live = live;
@@ -131,7 +143,7 @@ final class TableReading {
     }
 
     private void surveyAgain() {
-        TableSurvey survey = TableSurvey.of(files, selection());
+        TableSurvey survey = TableSurvey.of(files, selection(), authors);
         tables = survey.tables();
         columns = survey.columns();
     }
@@ -150,7 +162,7 @@ final class TableReading {
         groups.ifPresent(column -> {
             String mapping = RING + "=" + (readsGroups.apply(column) ? column.heading() : "");
             choices.add(mapping);
-            defaults.add(PlainText.unwrapped(mapping));
+            authors.putIfAbsent(PlainText.unwrapped(mapping), Origin.KNOWN);
             if (column.ofExport()) {
                 choices.add(TableChoices.keepingExport(mapping));
             }
@@ -163,8 +175,7 @@ final class TableReading {
     }
 
     /// @param fleet null if the tables cannot be read
-    /// @param guesses the questions whose proposed answers are among the choices
-    TableMapping mapping(@Nullable Fleet fleet, List<ColumnQuestion> guesses) {
+    TableMapping mapping(@Nullable Fleet fleet) {
         if (tables.isEmpty()) {
             return new TableMapping(List.of(), fleet == null ? List.of() : FirstServers.of(fleet), guesses);
         }
@@ -181,16 +192,17 @@ final class TableReading {
                         .collect(Collectors.toSet()));
         RowOutcomes outcomes = new RowOutcomes(doubts, fleet);
         List<MappedTable> mapped = tables.stream()
-                .map(table -> new MappedTable(table, values, outcomes, defaults))
+                .map(table -> new MappedTable(table, values, outcomes))
                 .toList();
         int rows = tables.stream().mapToInt(SurveyedTable::rowCount).sum();
         boolean firstRowsSuffice = rows <= SurveyedTable.ROWS_MAX
                 || (outcomes.areAllRead(rows) && mapped.stream().noneMatch(MappedTable::hasDoubtfulValues));
-        if (firstRowsSuffice) {
-            IntStream.range(0, tables.size())
-                    .forEach(i -> tables.get(i).firstRows().forEach(mapped.get(i)::add));
-        } else {
-            TableSurvey.rows(files, selection, (table, row) -> mapped.get(table).add(row));
+        for (int i = 0; i < tables.size(); i++) {
+            if (firstRowsSuffice) {
+                tables.get(i).firstRows().forEach(mapped.get(i)::add);
+            } else {
+                tables.get(i).eachRow(mapped.get(i)::add);
+            }
         }
         return new TableMapping(
                 mapped.stream().map(MappedTable::build).toList(),
@@ -211,7 +223,8 @@ final class TableReading {
         List<String> others =
                 choices.stream().filter(choice -> !picked.contains(choice)).toList();
         try {
-            List<TableSurvey.Found> before = TableSurvey.of(files, FleetReader.selection(with(others), vendor, live))
+            List<TableSurvey.Found> before = TableSurvey.of(
+                            files, FleetReader.selection(with(others), vendor, live), authors)
                     .columns();
             Set<String> hidden = headingsOfExports(before);
             hidden.removeAll(headingsOfExports(columns));

@@ -12,11 +12,13 @@ import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.fact.SystemName;
+import io.hotfleet.inventory.mapping.CellAnswers;
+import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.merge.RingCells;
 import io.hotfleet.inventory.merge.TableSelection;
-import io.hotfleet.inventory.reader.SurveyedTable;
-import io.hotfleet.inventory.table.Column;
-import io.hotfleet.inventory.table.StateCells;
+import io.hotfleet.inventory.propose.PatchGroups;
+import io.hotfleet.inventory.propose.SurveyedTable;
+import io.hotfleet.inventory.read.StateCells;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -65,7 +67,7 @@ record ValueMeanings(TableSelection selection, Set<String> guessed, Set<String> 
     /// A value that is not understood is not yet doubtful, because another column may say enough about its rows.
     Value of(Kind kind, SurveyedTable table, int column, String cell) {
         int rows = table.values(column).getOrDefault(cell, 0);
-        String named = StateCells.shown(table.heading(column), cell);
+        String named = CellAnswers.named(table.heading(column), cell);
         String entry = TableChoices.CELL + named;
         if (selection.leavesOutCell(entry)) {
             return answered(cell, rows, LEAVE_OUT, TableChoices.LEAVE_OUT + entry);
@@ -73,7 +75,7 @@ record ValueMeanings(TableSelection selection, Set<String> guessed, Set<String> 
         if (kind == Kind.STATE && selection.keeps(entry)) {
             return answered(cell, rows, KEEP, TableChoices.KEEP + entry);
         }
-        Optional<String> answer = table.answer(column, cell);
+        Optional<String> answer = table.mapping().values().meaning(column, cell);
         String meaning = meaning(kind, answer.orElse(cell));
         if (answer.isPresent() && !meaning.isEmpty()) {
             return answered(cell, rows, meaning, TableAnswers.VALUE + named + "=" + answer.get());
@@ -89,7 +91,7 @@ record ValueMeanings(TableSelection selection, Set<String> guessed, Set<String> 
                 && (restsOnGuess(meaning)
                         || (SystemName.isClientWithoutVersion(cell)
                                 && !table.hasVersions()
-                                && table.meaning(column).origin() != Origin.EXPORT));
+                                && table.mapping().tool().isEmpty()));
         return new Value(cell, rows, meaning, isGuess ? Origin.GUESS : Origin.KNOWN, isGuess);
     }
 

@@ -9,9 +9,10 @@ import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.Cells.Line;
+import io.hotfleet.inventory.grid.KeptFile;
 import io.hotfleet.inventory.merge.TableSelection;
+import io.hotfleet.inventory.propose.TableSurvey;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.inventory.reader.TableSurvey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,10 +98,10 @@ class ConvergenceTest {
             words.put(column.heading(), column.heading().matches(STATING) ? column.heading() : word);
         }
         StringBuilder text = new StringBuilder(csv(words.values().stream()));
-        TableSurvey.rows(
-                List.of(table),
-                TableSelection.none(),
-                (position, row) -> text.append(position == 0 ? csv(row.line(), words.size()) : ""));
+        TableSurvey.of(KeptFile.all(List.of(table)), TableSelection.none(), Map.of())
+                .tables()
+                .getFirst()
+                .eachRow(row -> text.append(csv(row.line(), words.size())));
         return new Disguised(Setups.source("servers.csv", text.toString()), words);
     }
 

@@ -36,7 +36,8 @@ class RecordedTablesTest {
             Recorded recorded = JSON.readValue(line, Recorded.class);
             List<String> fleet = fleet(recorded);
             softly.assertThat(fleet).as(recorded.table()).isEqualTo(recorded.fleet());
-            today.add(JSON.writeValueAsString(new Recorded(recorded.file(), recorded.table(), recorded.answers(), fleet)));
+            today.add(JSON.writeValueAsString(
+                    new Recorded(recorded.file(), recorded.table(), recorded.answers(), fleet)));
         }
         assertThat(today).isNotEmpty();
         if (System.getProperty("regenerate") == null) {
@@ -71,7 +72,9 @@ class RecordedTablesTest {
         return Stream.of(
                         machine.name(),
                         machine.facts().shownProduct(),
-                        machine.facts().roles().isEmpty() ? null : machine.facts().roles(),
+                        machine.facts().roles().isEmpty()
+                                ? null
+                                : machine.facts().roles(),
                         machine.cluster(),
                         machine.window() == null ? null : machine.window().text())
                 .filter(Objects::nonNull)

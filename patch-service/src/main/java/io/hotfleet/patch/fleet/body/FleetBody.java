@@ -6,7 +6,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.FleetClock;
-import io.hotfleet.inventory.table.ColumnChoices;
+import io.hotfleet.inventory.propose.ColumnChoices;
 import io.hotfleet.patch.catalog.ReleaseOverlay;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.FleetDefinition.Pace;

@@ -8,7 +8,7 @@ import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Source;
-import io.hotfleet.inventory.reader.TableSurvey;
+import io.hotfleet.inventory.grid.GridFile;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.rehearsal.setup.FleetSetup;
@@ -158,7 +158,7 @@ class SetupResource {
     /// Only a fleet file or the request names a fleet; the default name must not find one.
     private Optional<Policy> livePolicy(SetupForm form, String named, List<Source> files) {
         return Optional.ofNullable(ApplyRequest.given(form.fleet))
-                .or(() -> Optional.of(named).filter(_ -> files.stream().anyMatch(TableSurvey::isFleetFile)))
+                .or(() -> Optional.of(named).filter(_ -> files.stream().anyMatch(GridFile::isFleetFile)))
                 .filter(caller.get()::sees)
                 .flatMap(name -> declarations.find(new FleetId(name)))
                 .map(found -> found.definition().policy());

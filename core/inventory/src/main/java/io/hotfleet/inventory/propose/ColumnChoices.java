@@ -1,0 +1,425 @@
+package io.hotfleet.inventory.propose;
+
+import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.ShellCommand;
+import io.hotfleet.domain.apply.TableMapping.Origin;
+import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableAnswers;
+import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.inventory.document.PlainText;
+import io.hotfleet.inventory.document.Row;
+import io.hotfleet.inventory.document.Value;
+import io.hotfleet.inventory.mapping.Column;
+import io.hotfleet.inventory.mapping.Meaning;
+import io.hotfleet.inventory.merge.TableSelection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The user's mappings from columns to headings, such as `name=Server ID`. An empty heading switches a column off, and
+/// `ignore=HEADING` a heading. That is one of the [ColumnUse]s.
+///
+/// A mapping applies to every table that has the heading. It is an error if no table has it, unless the
+/// fleet only remembers the mapping. Only `name` can have several headings, for tables that call it differently.
+public final class ColumnChoices {
+    static final int CHOICES_MAX = 50;
+
+    private static final Pattern PATCH_GROUPS = Pattern.compile(
+            "(patch(ing)?|update|wsus|deployment|rollout|wartungs)(group|grp|gruppe|ring|wave|welle|phase)|ring|wave|welle");
+
+    private final List<String> mappings;
+    private final TableSelection selection;
+    private final Set<Column> required;
+    private final Map<Column, String> headings;
+    private final List<String> nameHeadings;
+    private final Map<ColumnUse, List<String>> uses = new EnumMap<>(ColumnUse.class);
+
+    /// The given uses, and one of several mappings of the names, whose heading no table has had yet.
+    private final List<String> unusedAnswers;
+
+    /// Who gave the answers that are not the user's.
+    private Map<String, Origin> authors = Map.of();
+
+    private final Set<Column> found = new HashSet<>();
+    private final Set<Column> seen = new HashSet<>();
+
+    /// The mappings of all files of one command.
+    ///
+    /// @throws InvalidInput if one is not of the form `COLUMN=HEADING`
+    public static ColumnChoices of(List<Source> sources) {
+        List<String> given = TableSelection.mappings(Source.choices(sources));
+        return new ColumnChoices(given, given, TableSelection.none());
+    }
+
+    /// The given mappings, and the remembered ones whose column and heading they do not mention.
+    public static ColumnChoices of(TableSelection selection) {
+        List<String> given = TableSelection.mappings(selection.given());
+        Set<Column> chosen = parse(given).keySet();
+        Stream<String> remembered = selection.remembered().columns().stream()
+                .filter(earlier ->
+                        Collections.disjoint(chosen, parse(List.of(earlier)).keySet())
+                                && given.stream().noneMatch(later -> replaces(later, earlier)));
+        return new ColumnChoices(
+                Stream.concat(remembered, given.stream()).distinct().sorted().toList(),
+                selection.given().contains(TableChoices.OPTIONAL) ? List.of() : given,
+                selection);
+    }
+
+    private static boolean replaces(String later, String earlier) {
+        if (later.startsWith(TableAnswers.HEADER) || earlier.startsWith(TableAnswers.HEADER)) {
+            return later.startsWith(TableAnswers.HEADER) && earlier.startsWith(TableAnswers.HEADER);
+        }
+        boolean sameUse = ColumnUse.in(later).isPresent() && ColumnUse.in(later).equals(ColumnUse.in(earlier));
+        return (sameUse && heading(later).isEmpty())
+                || (same(heading(later), heading(earlier)) && !ColumnUse.canCombine(later, earlier));
+    }
+
+    /// These choices with further mappings, to try them out.
+    ColumnChoices with(List<String> more) {
+        Set<Column> replaced = parse(more).keySet();
+        Stream<String> others = mappings.stream()
+                .filter(one ->
+                        Collections.disjoint(replaced, parse(List.of(one)).keySet()));
+        return new ColumnChoices(Stream.concat(others, more.stream()).toList(), List.of(), selection);
+    }
+
+    private static String heading(String mapping) {
+        return mapping.substring(mapping.indexOf('=') + 1).strip();
+    }
+
+    public static boolean namesPatchGroups(String heading) {
+        return PATCH_GROUPS.matcher(Headings.key(heading)).matches();
+    }
+
+    public List<String> mappings() {
+        return mappings;
+    }
+
+    public List<String> mappingsOfNames() {
+        return nameHeadings.stream()
+                .map(heading -> TableAnswers.column(heading, Column.Other.NAME.label()))
+                .toList();
+    }
+
+    /// Whether the column's mapping is one of a [TableChoices#EXPORT].
+    boolean keepsExport(Column column) {
+        return selection.kept(TableChoices.EXPORT).stream()
+                .anyMatch(kept -> same(kept, headings.getOrDefault(column, "")));
+    }
+
+    /// Whether the heading is one of a [TableChoices#PLAIN_TABLE].
+    boolean keepsPlainTable(String heading) {
+        return selection.kept(TableChoices.PLAIN_TABLE).stream().anyMatch(kept -> same(kept, heading));
+    }
+
+    /// Whether the column is mapped or switched off.
+    public boolean isChosen(Column column) {
+        return headings.containsKey(column);
+    }
+
+    /// @throws InvalidInput if one is not of the form `COLUMN=HEADING`
+    public static void validate(List<String> mappings) {
+        parse(TableSelection.mappings(mappings));
+    }
+
+    /// Why a fleet cannot remember these mappings.
+    public static Optional<String> fault(List<String> mappings) {
+        try {
+            parse(mappings);
+            return Optional.empty();
+        } catch (InvalidInput e) {
+            return Optional.of(e.violations().getFirst().detail());
+        }
+    }
+
+    private ColumnChoices(List<String> mappings, List<String> required, TableSelection selection) {
+        this.selection = selection;
+        this.mappings = mappings;
+        this.required = parse(required).keySet();
+        this.headings = parse(mappings);
+        this.nameHeadings = mappings.stream()
+                .filter(ColumnChoices::isOfNames)
+                .map(ColumnChoices::heading)
+                .filter(heading -> !heading.isEmpty())
+                .distinct()
+                .toList();
+        mappings.forEach(
+                mapping -> ColumnUse.in(mapping).ifPresent(use -> uses.computeIfAbsent(use, unused -> new ArrayList<>())
+                        .add(heading(mapping))));
+        this.unusedAnswers = new ArrayList<>(required);
+        unusedAnswers.removeIf(mapping ->
+                heading(mapping).isEmpty() || ColumnUse.in(mapping).orElse(ColumnUse.IGNORE) == ColumnUse.IGNORE);
+        if (nameHeadings.size() > 1) {
+            required.stream().filter(ColumnChoices::isOfNames).forEach(unusedAnswers::add);
+        }
+    }
+
+    private static boolean isOfNames(String mapping) {
+        return parse(List.of(mapping)).containsKey(Column.Other.NAME);
+    }
+
+    private static Map<Column, String> parse(List<String> mappings) {
+        if (mappings.size() > CHOICES_MAX) {
+            throw invalid("has more than " + CHOICES_MAX + " mappings");
+        }
+        Map<Column, String> headings = new LinkedHashMap<>();
+        for (String mapping : mappings) {
+            if (ColumnUse.in(mapping).isPresent()) {
+                continue;
+            }
+            if (mapping.startsWith(TableAnswers.HEADER)) {
+                requireRow(heading(mapping));
+                continue;
+            }
+            int equals = mapping.indexOf('=');
+            if (equals < 0) {
+                throw invalid("\"" + mapping + "\" must have the form COLUMN=HEADING, such as name=\"Server ID\"");
+            }
+            Column column = column(mapping.substring(0, equals));
+            String earlier = headings.put(column, heading(mapping));
+            if (earlier != null
+                    && (column != Column.Other.NAME
+                            || earlier.isEmpty()
+                            || heading(mapping).isEmpty())) {
+                throw invalid("maps " + column.label() + " twice");
+            }
+        }
+        return headings;
+    }
+
+    private static void requireRow(String text) {
+        Integer row = PlainText.number(text);
+        if (row == null || row < 0) {
+            throw invalid("\"" + text + "\" is not the number of a row, or 0 for a table without a header");
+        }
+    }
+
+    /// The row that the user has named as the header; 0 if there is none.
+    public OptionalInt headerRow() {
+        return mappings.stream()
+                .filter(mapping -> mapping.startsWith(TableAnswers.HEADER))
+                .map(mapping -> PlainText.number(heading(mapping)))
+                .filter(Objects::nonNull)
+                .mapToInt(Integer::intValue)
+                .findFirst();
+    }
+
+    public TableSelection selection() {
+        return selection;
+    }
+
+    /// Whether any answer is about the column with this heading.
+    public boolean mentions(String heading) {
+        return mappings.stream()
+                        .anyMatch(mapping -> TableAnswers.isAboutColumn(mapping) && same(heading(mapping), heading))
+                || selection.explainsCellsUnder(heading)
+                || selection.leavesOutCellsUnder(heading);
+    }
+
+    private static Column column(String label) {
+        Column named = KnownHeadings.BY_HEADING.get(Headings.key(label));
+        if (named != null) {
+            return named;
+        }
+        for (Column column : Column.all()) {
+            if (column.label().equalsIgnoreCase(label.strip())) {
+                return column;
+            }
+        }
+
+        throw invalid("\"" + label + "\" is not a column: use name, cluster, window, ring or a fact such as vbs"
+                + Value.suggestion(label, labels()));
+    }
+
+    /// Everything that a column can be read as.
+    public static List<String> labels() {
+        return Stream.concat(
+                        Column.all().stream().map(Column::label),
+                        Stream.of(ColumnUse.values()).map(ColumnUse::label))
+                .toList();
+    }
+
+    private static InvalidInput invalid(String what) {
+        return new InvalidInput("/columns", what);
+    }
+
+    /// Whether the user has mapped a column to this heading.
+    public boolean names(String heading) {
+        return hasNames(heading) || headings.values().stream().anyMatch(chosen -> same(chosen, heading));
+    }
+
+    private boolean hasNames(String heading) {
+        return nameHeadings.stream().anyMatch(chosen -> same(chosen, heading));
+    }
+
+    /// The index of the heading that the user has chosen for the column; -1 if the table does not have it.
+    public int indexIn(List<String> header, Column column) {
+        String chosen = headings.getOrDefault(column, "");
+        for (int i = 0; i < header.size(); i++) {
+            if (column == Column.Other.NAME ? hasNames(header.get(i)) : same(chosen, header.get(i))) {
+                seen.add(column);
+                return i;
+            }
+        }
+        // A later table may have another heading for its patch groups, which must not be lost.
+        boolean readsGroups = column == Column.Other.RING && !chosen.isEmpty() && !required.contains(column);
+        return readsGroups ? patchGroupsIn(header) : -1;
+    }
+
+    /// The index of the first heading such as "Patch group" that is not ignored; -1 if there is none.
+    int patchGroupsIn(List<String> header) {
+        return IntStream.range(0, header.size())
+                .filter(i -> namesPatchGroups(header.get(i)) && !ignores(header.get(i)))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /// Like [#indexIn], for a reader that goes on to use the column.
+    ///
+    /// @throws FleetInvalid if the table has two of the headings that are mapped to the names
+    public int take(List<String> header, Column column) {
+        if (column == Column.Other.NAME && nameHeadings.size() > 1) {
+            List<String> both =
+                    header.stream().filter(this::hasNames).distinct().toList();
+            if (both.size() > 1) {
+                throw new FleetInvalid("--column maps name twice in one table: \"%s\" and \"%s\""
+                        .formatted(both.getFirst(), both.getLast()));
+            }
+            unusedAnswers.removeIf(mapping -> both.stream().anyMatch(used -> same(heading(mapping), used)));
+        }
+        int index = indexIn(header, column);
+        if (index >= 0) {
+            found.add(column);
+        }
+        return index;
+    }
+
+    /// The object of a JSON file with the machine name from the field that the user has chosen, if it has that field.
+    public Row named(Row row) {
+        if (headings.isEmpty()) {
+            return row;
+        }
+        List<String> fields = List.copyOf(row.keys());
+        int index = take(fields, Column.Other.NAME);
+        String name = index < 0 ? null : row.text(fields.get(index));
+        return name == null ? row : row.named(name);
+    }
+
+    /// Whether the user has switched off the column with this heading.
+    boolean ignores(String heading) {
+        return has(ColumnUse.IGNORE, heading) || has(ColumnUse.HYPERVISOR, heading);
+    }
+
+    /// Whether the heading must not be read by its usual meaning.
+    boolean overrides(String heading) {
+        return ignores(heading)
+                || Stream.of(ColumnUse.STATE, ColumnUse.ORDER, ColumnUse.NEVER_TOGETHER, ColumnUse.RUNS_ON)
+                        .anyMatch(use -> has(use, heading));
+    }
+
+    public Optional<ColumnUse> use(String heading) {
+        return uses.keySet().stream()
+                .filter(use -> !use.onlyDescribes() && has(use, heading))
+                .findFirst();
+    }
+
+    /// The use of the column that [ColumnUse#onlyDescribes] it.
+    public Optional<ColumnUse> description(String heading) {
+        return uses.keySet().stream()
+                .filter(use -> use.onlyDescribes() && has(use, heading))
+                .findFirst();
+    }
+
+    /// The same, or else the application or environment that the heading names, unless the user has decided otherwise.
+    /// Neither changes a restart without a further answer.
+    public Optional<ColumnUse> descriptionOrOwnName(String heading) {
+        return description(heading).or(() -> Stream.of(ColumnUse.APPLICATION, ColumnUse.ENVIRONMENT)
+                .filter(use -> use.label().equals(Headings.key(heading)) && !uses.containsKey(use))
+                .filter(unused -> !overrides(heading) && !names(heading))
+                .findFirst());
+    }
+
+    /// Whether the column is read as the servers' applications.
+    public boolean hasApplications(String heading) {
+        return descriptionOrOwnName(heading).equals(Optional.of(ColumnUse.APPLICATION));
+    }
+
+    private boolean has(ColumnUse use, String heading) {
+        return uses.containsKey(use) && uses.get(use).stream().anyMatch(chosen -> same(chosen, heading));
+    }
+
+    /// Like [#use], for a reader that goes on to follow it.
+    Optional<ColumnUse> takeUse(String heading) {
+        unusedAnswers.removeIf(mapping -> same(heading(mapping), heading));
+        return use(heading);
+    }
+
+    public boolean isOff(Column column) {
+        return "".equals(headings.get(column));
+    }
+
+    private static boolean same(String chosen, String heading) {
+        if (chosen.isEmpty()) {
+            return false;
+        }
+        String key = Headings.key(chosen);
+        return key.isEmpty() ? chosen.equals(heading) : key.equals(Headings.key(heading));
+    }
+
+    /// @throws FleetInvalid for a mapping that no table has used
+    public void requireAllUsed() {
+        if (!unusedAnswers.isEmpty()) {
+            throw new FleetInvalid("--column %s: no table has a column with this heading"
+                    .formatted(ShellCommand.local().word(unusedAnswers.getFirst())));
+        }
+        headings.forEach((column, heading) -> {
+            if (!heading.isEmpty() && required.contains(column) && !found.contains(column)) {
+                throw new FleetInvalid("--column %s=\"%s\": %s"
+                        .formatted(
+                                column.label(),
+                                heading,
+                                seen.contains(column)
+                                        ? "its table is read as a tool's export; add --column name=HEADING to read it as your own"
+                                        : "no table has a column with this heading"));
+            }
+        });
+    }
+
+    /// Records that the set-up has given some of the answers by itself.
+    ///
+    /// @param given by the answer, whether it is a guess or follows from a heading
+    ColumnChoices givenBy(Map<String, Origin> given) {
+        authors = given;
+        return this;
+    }
+
+    /// Empty unless the set-up has given the column this meaning, or has confirmed it.
+    Optional<Origin> author(String heading, Meaning meaning) {
+        if (authors.isEmpty()) {
+            return Optional.empty();
+        }
+        String oneLine = PlainText.unwrapped(heading);
+        return Optional.ofNullable(authors.get(ColumnUse.CONFIRM.of(oneLine)))
+                .filter(unused -> meaning instanceof Column)
+                .or(() -> Optional.ofNullable(authors.get(TableAnswers.column(oneLine, meaning.label()))));
+    }
+
+    /// Whether a cell of a table's first lines is likely to be a heading.
+    public boolean isHeading(String cell) {
+        return KnownHeadings.BY_HEADING.containsKey(Headings.key(cell)) || names(cell);
+    }
+}

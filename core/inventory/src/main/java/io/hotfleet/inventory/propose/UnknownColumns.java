@@ -1,0 +1,128 @@
+package io.hotfleet.inventory.propose;
+
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
+import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
+import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.inventory.fact.ValueSpellings;
+import io.hotfleet.inventory.mapping.CellAnswers;
+import io.hotfleet.inventory.mapping.Column;
+import io.hotfleet.inventory.merge.TableSelection;
+import io.hotfleet.inventory.propose.TableSurvey.Found;
+import io.hotfleet.inventory.read.StateCells;
+import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Asks about the unread columns that may be states or domains in any language, because of how their cells repeat.
+/// No proposal changes a restart or leaves out a server.
+public final class UnknownColumns {
+    private static final int STATES_MAX = 3;
+    private static final int STATE_CHARS_MAX = 24;
+    private static final int ROWS_MIN = 3;
+
+    private UnknownColumns() {}
+
+    public static List<ColumnQuestion> questions(List<Found> columns, ColumnChoices choices, TableSelection selection) {
+        if (columns.stream().noneMatch(column -> column.meaning().equals(Column.Other.NAME.label()))) {
+            return List.of();
+        }
+        List<ColumnQuestion> questions = new ArrayList<>();
+        for (Found column : columns) {
+            boolean unknown = column.meaning().isEmpty()
+                    && choices.description(column.heading()).isEmpty()
+                    && !column.ofExport()
+                    && !column.mayRestrictWindow()
+                    && column.mayGroupServers();
+            if (unknown && mayBeDomains(column)) {
+                questions.add(aboutDomains(column));
+            } else if (unknown && mayBeStates(column) && !hasAnswer(column, selection)) {
+                questions.add(aboutStates(column));
+            }
+        }
+        return questions;
+    }
+
+    /// Repeated dotted names. Those of hosts have a number before their first dot.
+    private static boolean mayBeDomains(Found column) {
+        Set<String> cells = column.values().keySet();
+        return rows(column) > cells.size()
+                && cells.stream()
+                        .allMatch(cell -> HostName.isValid(cell)
+                                && cell.indexOf('.') > 0
+                                && Character.isLetter(cell.charAt(cell.indexOf('.') - 1))
+                                && Character.isLetter(cell.charAt(cell.length() - 1)));
+    }
+
+    private static ColumnQuestion aboutDomains(Found column) {
+        return new ColumnQuestion(
+                Topic.DOMAIN,
+                List.of(column.heading()),
+                SetupQuestions.examples(column.values().keySet()),
+                List.of(ColumnUse.DOMAIN.of(column.heading())),
+                List.of(ColumnUse.CONFIRM.of(column.heading())),
+                Proposal.YES);
+    }
+
+    /// Two or three words that mean nothing else, of which one is in at least two thirds of the rows.
+    private static boolean mayBeStates(Found column) {
+        Map<String, Integer> cells = column.values();
+        return cells.size() > 1
+                && cells.size() <= STATES_MAX
+                && rows(column) >= ROWS_MIN
+                && Collections.max(cells.values()) * 3 >= rows(column) * 2
+                && cells.keySet().stream().allMatch(UnknownColumns::isUnknownWord)
+                && cells.keySet().stream().noneMatch(UnknownColumns::isPlatform);
+    }
+
+    private static boolean isPlatform(String cell) {
+        return new Found("", "", Map.of(cell, 1), false, false).canBeReadAs(Fact.PLATFORM);
+    }
+
+    private static boolean isUnknownWord(String cell) {
+        return cell.length() <= STATE_CHARS_MAX
+                && cell.codePoints().allMatch(c -> Character.isLetter(c) || c == ' ')
+                && ValueSpellings.flag(cell) == null
+                && !ValueSpellings.isUnknown(cell)
+                && !StateCells.passes(cell)
+                && !StateCells.isOutOfService(cell)
+                && !PatchGroups.isProduction(cell)
+                && !PatchGroups.isPilot(cell);
+    }
+
+    private static boolean hasAnswer(Found column, TableSelection selection) {
+        return entries(column, "", column.values().keySet().stream()).stream()
+                .anyMatch(entry -> selection.keeps(entry) || selection.leavesOutCell(entry));
+    }
+
+    private static ColumnQuestion aboutStates(Found column) {
+        Map<String, Integer> cells = column.values();
+        int usual = Collections.max(cells.values());
+        List<String> rare = cells.entrySet().stream()
+                .filter(cell -> cell.getValue() < usual)
+                .map(Map.Entry::getKey)
+                .toList();
+        return new ColumnQuestion(
+                Topic.STATE,
+                List.of(column.heading()),
+                SetupQuestions.examples(rare),
+                entries(column, TableChoices.KEEP, rare.stream()),
+                entries(column, TableChoices.LEAVE_OUT, rare.stream()),
+                Proposal.YES);
+    }
+
+    private static List<String> entries(Found column, String kind, Stream<String> cells) {
+        return cells.map(cell -> kind + TableChoices.CELL + CellAnswers.named(column.heading(), cell))
+                .toList();
+    }
+
+    private static int rows(Found column) {
+        return column.values().values().stream().mapToInt(Integer::intValue).sum();
+    }
+}

@@ -1,0 +1,179 @@
+package io.hotfleet.inventory.read;
+
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.diagnostic.DiagnosticGroups;
+import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.message.ColumnText;
+import io.hotfleet.domain.message.SetupText;
+import io.hotfleet.inventory.document.Cells.Line;
+import io.hotfleet.inventory.mapping.CellAnswers;
+import io.hotfleet.inventory.mapping.Detail;
+import io.hotfleet.inventory.mapping.Mapping;
+import io.hotfleet.inventory.mapping.Notation;
+import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Leaves out the rows whose cells say, by themselves or by the user's answer, that their servers get no updates.
+///
+/// In an export, a cell such as "Do not patch" counts only once its question is answered.
+final class RowOmissions {
+
+    private final Mapping mapping;
+    private final InventoryFile inventory;
+
+    /// By column, what the answers make of each distinct cell.
+    private final Map<Integer, Map<String, Optional<Diagnostic>>> answered = new LinkedHashMap<>();
+
+    private final Map<Integer, Predicate<String>> exemptions = new LinkedHashMap<>();
+    private final DiagnosticGroups exemptButUpdated = new DiagnosticGroups();
+    private final Set<Integer> used = new HashSet<>();
+    private final Map<String, Diagnostic> withoutPower = new LinkedHashMap<>();
+    private final int replicationMode;
+    private final int state;
+    private final List<String> kept = new ArrayList<>();
+
+    RowOmissions(Mapping mapping, InventoryFile inventory) {
+        this.mapping = mapping;
+        this.inventory = inventory;
+        this.replicationMode = mapping.index(Detail.REPLICATION_MODE);
+        this.state = mapping.index(Detail.REPLICA_STATE);
+        for (int index = 0; index < mapping.width(); index++) {
+            for (Notation notation : List.of(Notation.VERDICTS, Notation.PERMISSIONS, Notation.EXCLUSIONS)) {
+                if (mapping.is(index, notation)) {
+                    exemptions.put(index, StateCells.exempts(notation));
+                }
+            }
+            if (hasStates(index) || mapping.values().leavesOutRows(index)) {
+                answered.put(index, new HashMap<>());
+            }
+        }
+    }
+
+    boolean leavesOut(String machine, Line line) {
+        boolean leftOut = byAnswer(machine, line) || byExemption(machine, line) || asReplica(machine, line);
+        if (!leftOut && (!answered.isEmpty() || replicationMode >= 0)) {
+            kept.add(machine);
+        }
+        return leftOut;
+    }
+
+    /// Looks at every column, because an answer counts as misspelt unless it has matched a cell.
+    private boolean byAnswer(String machine, Line line) {
+        boolean leftOut = false;
+        for (Map.Entry<Integer, Map<String, Optional<Diagnostic>>> column : answered.entrySet()) {
+            int index = column.getKey();
+            Optional<Diagnostic> reason =
+                    column.getValue().computeIfAbsent(line.cell(index), cell -> reason(index, cell));
+            if (reason.isEmpty() || leftOut) {
+                continue;
+            }
+            used.add(index);
+            if (!StateCells.isWithoutPower(line.cell(index))) {
+                inventory.leaveOutRow(machine, reason.get());
+                leftOut = true;
+            } else if (!inventory.selection().keeps(TableChoices.MACHINE + machine)) {
+                withoutPower.put(machine, reason.get());
+                leftOut = true;
+            }
+        }
+        return leftOut;
+    }
+
+    /// `Get-VM` also lists the copy that Hyper-V Replica keeps of a machine, which runs only after a failover.
+    private boolean asReplica(String machine, Line line) {
+        String mode = line.cell(replicationMode);
+        boolean isReplica = !mode.isEmpty()
+                && GuestRows.isReplica(mode)
+                && (state < 0 || StateCells.isWithoutPower(line.cell(state)))
+                && !inventory.selection().keeps(TableChoices.MACHINE + machine);
+        if (isReplica) {
+            used.add(replicationMode);
+            String cell = CellAnswers.named(mapping.heading(replicationMode), mode);
+            withoutPower.put(machine, Diagnostic.of(DiagnosticCode.ROWS_LEFT_OUT, SetupText.CELL_LEFT_OUT.of(cell)));
+        }
+        return isReplica;
+    }
+
+    private Optional<Diagnostic> reason(int index, String cell) {
+
+        return inventory
+                .selection()
+                .otherCell(mapping.values().named(index, cell), hasStates(index) && !StateCells.passes(cell));
+    }
+
+    private boolean hasStates(int index) {
+        return mapping.has(index, ColumnUse.STATE);
+    }
+
+    private boolean byExemption(String machine, Line line) {
+        if (line.struck() && inventory.isTable()) {
+            return exempt(machine, "strikethrough");
+        }
+        for (Map.Entry<Integer, Predicate<String>> rule : exemptions.entrySet()) {
+            String cell = line.cell(rule.getKey());
+            if (!cell.isEmpty() && rule.getValue().test(cell)) {
+                String heading = mapping.heading(rule.getKey());
+                if (used.add(rule.getKey()) && isIgnored(rule.getKey())) {
+                    inventory
+                            .tally()
+                            .remark(ColumnText.IGNORED_BUT_EXEMPTING.of(
+                                    DistinctCells.shortened(heading), DistinctCells.shortened(cell)));
+                }
+                return exempt(machine, CellAnswers.named(heading, cell));
+            }
+        }
+        return false;
+    }
+
+    /// Returns whether the row is left out, which needs `--leave-out`.
+    private boolean exempt(String machine, String cell) {
+        Optional<Diagnostic> reason = inventory.selection().cell(cell);
+        reason.ifPresent(why -> inventory.leaveOutRow(machine, why));
+        if (reason.isEmpty() && inventory.isStrict() && !inventory.selection().keeps(TableChoices.CELL + cell)) {
+            exemptButUpdated.add(
+                    Diagnostic.of(DiagnosticCode.EXEMPT_MACHINES_UPDATED, SetupText.EXEMPT_CELL_UPDATED.of(cell)),
+                    machine);
+        }
+        return reason.isPresent();
+    }
+
+    /// Whether the cell exempts its row without a question.
+    boolean exempts(int index, String cell) {
+        return exemptions.getOrDefault(index, unused -> false).test(cell);
+    }
+
+    /// The columns that have left out or exempted a row.
+    Set<Integer> usedColumns() {
+        return used;
+    }
+
+    /// A clone or replica that is switched off has the name of its original, which must stay in the fleet.
+    void finish() {
+        if (!withoutPower.isEmpty()) {
+            Map<String, List<String>> running = kept.stream().collect(Collectors.groupingBy(HostName::stem));
+            withoutPower.forEach((machine, reason) -> {
+                if (running.getOrDefault(HostName.stem(machine), List.of()).stream()
+                        .noneMatch(other -> HostName.mayBeOne(machine, other))) {
+                    inventory.leaveOutRow(machine, reason);
+                }
+            });
+        }
+        exemptButUpdated.toList().forEach(inventory::note);
+    }
+
+    private boolean isIgnored(int index) {
+        return mapping.has(index, ColumnUse.IGNORE) || mapping.has(index, ColumnUse.HYPERVISOR);
+    }
+}
