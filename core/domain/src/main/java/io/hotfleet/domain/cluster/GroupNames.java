@@ -1,10 +1,12 @@
 package io.hotfleet.domain.cluster;
 
 import io.hotfleet.windows.HostName;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
 
 /// The names of groups that belong to something else, such as `sql.Sales-DB` for "Sales DB" of `sql`. They are spelled
@@ -39,6 +41,14 @@ public final class GroupNames {
         // Codes make a name much longer, so two names could differ only in what is cut off.
         String ending = CODE.matcher(name).find() ? "-" + Integer.toHexString(name.hashCode()) : "";
         return name.substring(0, CHARS_MAX - ending.length()) + ending;
+    }
+
+    /// The name with an ending that depends only on the source, so that it is the same in every table.
+    public static String withChecksum(String name, String source) {
+        CRC32 checksum = new CRC32();
+        checksum.update(source.getBytes(StandardCharsets.UTF_8));
+        String ending = ".%08x".formatted(checksum.getValue());
+        return name.substring(0, Math.min(name.length(), CHARS_MAX - ending.length())) + ending;
     }
 
     public static boolean isOfDoubtfulCluster(String name) {

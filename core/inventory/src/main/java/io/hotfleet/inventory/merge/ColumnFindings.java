@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.Names;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnUse;
@@ -43,10 +44,10 @@ public final class ColumnFindings {
     final Set<String> waitsBeyond = new HashSet<>();
 
     /// The machines that must not restart together, by the name of their group.
-    final Map<String, Set<String>> groups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    final Map<DerivedName, Set<String>> groups = new TreeMap<>();
 
     /// The names of the groups that are failover clusters, each with that of its cluster.
-    final Map<String, String> clusters = new HashMap<>();
+    final Map<DerivedName, String> clusters = new HashMap<>();
 
     /// The questions about hosts, sites and racks, each with what a yes would read.
     final Map<ColumnQuestion, List<PlacementRecord>> possiblePlacements = new LinkedHashMap<>();
@@ -91,7 +92,11 @@ public final class ColumnFindings {
 
     /// @param label empty if the machines only name each other
     public void partners(String label, boolean cluster, Set<String> machines) {
-        String name = GroupNames.of(GroupNames.PARTNERS, label.isEmpty() ? String.join("_", machines) : label);
+        DerivedName name = label.isEmpty()
+                ? new DerivedName(
+                        GroupNames.of(GroupNames.PARTNERS, String.join("_", machines)),
+                        Names.key(String.join("/", machines)))
+                : DerivedName.of(GroupNames.PARTNERS, label);
         groups.computeIfAbsent(name, unused -> new TreeSet<>()).addAll(machines);
         if (cluster && HostName.isValid(label)) {
             clusters.put(name, label);
@@ -109,7 +114,7 @@ public final class ColumnFindings {
     }
 
     public void doubtfulCluster(String cluster, String machine) {
-        groups.computeIfAbsent(GroupNames.of(GroupNames.DOUBTFUL_CLUSTER, cluster), unused -> new TreeSet<>())
+        groups.computeIfAbsent(DerivedName.of(GroupNames.DOUBTFUL_CLUSTER, cluster), unused -> new TreeSet<>())
                 .add(machine);
     }
 

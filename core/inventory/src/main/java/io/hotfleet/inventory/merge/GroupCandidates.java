@@ -40,10 +40,16 @@ final class GroupCandidates {
         }
     }
 
-    private record Part(String name, List<Server> servers) {}
+    private record Part(DerivedName derived, List<Server> servers) {
+        String name() {
+            return derived.name();
+        }
+    }
 
     private final GroupAnswers answers;
     private final List<Server> servers;
+    private final Set<DerivedName> derived = new HashSet<>();
+    private Function<DerivedName, String> naming = DerivedName::name;
 
     GroupCandidates(List<Server> servers, GroupAnswers answers) {
         this.answers = answers;
@@ -52,11 +58,21 @@ final class GroupCandidates {
                 .toList();
     }
 
+    /// Answers refer to the final names, so the groups are found again if some of them had the same name.
     List<GroupProposal> toList() {
+        List<GroupProposal> found = find();
+        naming = DerivedName.distinctAmong(derived);
+        return derived.stream().allMatch(group -> naming.apply(group).equals(group.name())) ? found : find();
+    }
+
+    private List<GroupProposal> find() {
         List<GroupProposal> found = new ArrayList<>(byPool());
         found.addAll(byApplication(outside(found, any -> true)));
         found.addAll(byNames(outside(found, any -> true)));
+        // The next step looks at the same servers again, so what it finds is no rival for a name.
+        Set<DerivedName> rivals = Set.copyOf(derived);
         keepAcceptedNames(found);
+        derived.retainAll(rivals);
         return found;
     }
 
@@ -79,7 +95,7 @@ final class GroupCandidates {
         List<GroupProposal> found = new ArrayList<>();
         for (List<Server> members : alike(servers, Server::pool)) {
             String pool = members.getFirst().pool();
-            for (Part part : parts(GroupNames.of(GroupNames.POOL, pool), members, BY_DOMAIN)) {
+            for (Part part : parts(DerivedName.of(GroupNames.POOL, pool), members, BY_DOMAIN)) {
                 found.add(proposal(part, Evidence.POOL, SetupText.GROUP_OF_POOL.of(pool)));
             }
         }
@@ -97,7 +113,8 @@ final class GroupCandidates {
                             .add(server)));
             List<GroupProposal> ofRoles = new ArrayList<>();
             byRole.forEach((role, same) -> {
-                String name = GroupNames.of(GroupNames.APPLICATION, application + "." + role);
+                DerivedName name =
+                        DerivedName.of(GroupNames.APPLICATION, application).and(role);
                 Message reason = SetupText.GROUP_OF_APPLICATION.of(application, role);
                 parts(name, same, BY_DOMAIN).forEach(part -> ofRoles.add(proposal(part, Evidence.APPLICATION, reason)));
             });
@@ -114,7 +131,7 @@ final class GroupCandidates {
         NameSeries series = new NameSeries(candidates.stream().map(Server::name).toList());
         List<GroupProposal> found = new ArrayList<>();
         for (List<Server> members : alike(candidates, server -> series.stem(server.name()))) {
-            String name = GroupNames.of(
+            DerivedName name = DerivedName.of(
                     GroupNames.NAMES, series.stem(members.getFirst().name()));
             for (Part part : parts(name, members, List.of(Server::domain, Server::application, Server::purpose))) {
                 // That a few servers of a long series lack a description does not make them partners.
@@ -133,7 +150,7 @@ final class GroupCandidates {
 
     /// Splits the servers wherever they contradict each other, and names each part that is large enough for a group.
     /// The first part keeps the plain name if it is alone, or if that name was answered before the others came.
-    private List<Part> parts(String name, List<Server> members, List<Function<Server, String>> distinctions) {
+    private List<Part> parts(DerivedName name, List<Server> members, List<Function<Server, String>> distinctions) {
         List<Part> parts = List.of(new Part(name, members));
         for (Function<Server, String> distinction : distinctions) {
             parts = parts.stream().flatMap(part -> split(part, distinction)).toList();
@@ -143,8 +160,8 @@ final class GroupCandidates {
                 .filter(part -> part.servers().size() <= MachineGroup.MACHINES_MAX)
                 .sorted(Comparator.comparing(part -> part.servers().getFirst().name(), String.CASE_INSENSITIVE_ORDER))
                 .collect(Collectors.toCollection(ArrayList::new));
-        boolean plainNameIsFree = usable.stream().noneMatch(part -> part.name().equals(name));
-        boolean firstTakesIt = usable.size() == 1 || (usable.size() > 1 && answers.mentions(name));
+        boolean plainNameIsFree = usable.stream().noneMatch(part -> part.name().equals(name.name()));
+        boolean firstTakesIt = usable.size() == 1 || (usable.size() > 1 && answers.mentions(name.name()));
         if (plainNameIsFree
                 && firstTakesIt
                 && !answers.mentions(usable.getFirst().name())) {
@@ -163,9 +180,8 @@ final class GroupCandidates {
                 .filter(server -> distinction.apply(server).isEmpty())
                 .toList();
         return Stream.concat(
-                stated.stream()
-                        .map(same -> new Part(GroupNames.of(whole.name(), distinction.apply(same.getFirst())), same)),
-                Stream.of(new Part(whole.name(), unstated)));
+                stated.stream().map(same -> new Part(whole.derived().and(distinction.apply(same.getFirst())), same)),
+                Stream.of(new Part(whole.derived(), unstated)));
     }
 
     /// The servers with the same text, unless that is empty.
@@ -195,14 +211,16 @@ final class GroupCandidates {
     /// A column is read as pools only on request, which is the answer for all of them. [GroupProposals] preselects
     /// similar names if they cost no window.
     private GroupProposal proposal(Part part, Evidence evidence, Message reason) {
+        derived.add(part.derived());
+        String name = naming.apply(part.derived());
         Answer answer = Answer.OPEN;
-        if (answers.declines(part.name())) {
+        if (answers.declines(name)) {
             answer = Answer.DECLINED;
-        } else if (answers.accepts(part.name()) || evidence == Evidence.POOL) {
+        } else if (answers.accepts(name) || evidence == Evidence.POOL) {
             answer = Answer.ACCEPTED;
         }
         return new GroupProposal(
-                part.name(),
+                name,
                 part.servers().stream().map(Server::name).toList(),
                 evidence,
                 reason,

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -37,15 +38,28 @@ final class GroupMerge {
     private final MachineLookup lookup;
     private final Conflicts conflicts;
 
-    GroupMerge(MachineLookup lookup, Conflicts conflicts) {
+    private final Function<DerivedName, String> naming;
+
+    GroupMerge(List<InventoryFile> files, MachineLookup lookup, Conflicts conflicts) {
+        this.naming = naming(files);
         this.lookup = lookup;
         this.conflicts = conflicts;
+    }
+
+    /// A label that only one server has is another spelling, such as "SQL-AG" beside "SQL AG", and no second group.
+    private static Function<DerivedName, String> naming(List<InventoryFile> files) {
+        Map<DerivedName, Set<String>> members = new TreeMap<>();
+        files.forEach(file -> file.columns.groups.forEach((name, machines) ->
+                members.computeIfAbsent(name, absent -> new HashSet<>()).addAll(machines)));
+        members.values().removeIf(machines -> machines.size() < MachineGroup.MACHINES_MIN);
+        return DerivedName.distinctAmong(members.keySet());
     }
 
     /// @param clusters the fleet's cluster that a file's name means; null if it is ignored
     /// @throws FleetInvalid if a fleet file names an unknown machine, or a group has too few or too many
     void read(InventoryFile file, Function<String, @Nullable Cluster> clusters) {
-        file.columns.groups.forEach((name, machines) -> {
+        file.columns.groups.forEach((derived, machines) -> {
+            String name = naming.apply(derived);
             List<String> members = machines.stream()
                     .flatMap(machine -> lookup.find(machine).stream())
                     .distinct()

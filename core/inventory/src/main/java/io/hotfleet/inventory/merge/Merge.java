@@ -163,7 +163,7 @@ public final class Merge {
         DomainControllers controllers = new DomainControllers(files, lookup);
         controllers.addRoles(described, machine -> selection.isOfSetup() && !inFleetFiles.contains(machine.name()));
         files.forEach(file -> provenance.addVSphereGuests(file, lookup));
-        GroupMerge groupMerge = new GroupMerge(lookup, conflicts);
+        GroupMerge groupMerge = new GroupMerge(files, lookup, conflicts);
         List<Cluster> clusters = clusterMerge.clusters(described, assumptions(), lookup, groupMerge, nodesRequired);
         files.forEach(file -> groupMerge.read(file, clusterMerge::cluster));
         controllers.addDomains(described, groupMerge);

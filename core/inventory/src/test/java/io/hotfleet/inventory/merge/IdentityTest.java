@@ -1,0 +1,69 @@
+package io.hotfleet.inventory.merge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Sources;
+import io.hotfleet.inventory.reader.FleetReader;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Things that are different stay apart, although they would get the same name.
+class IdentityTest {
+    private static final String POOLS = """
+            Name,OS,Label
+            alder,Windows Server 2019,Shop A+
+            elm,Windows Server 2019,Shop A+
+            birch,Windows Server 2019,Shop A-
+            cedar,Windows Server 2019,Shop A-
+            """;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pool=Label", "neverTogether=Label"})
+    void labelsThatDifferInPunctuationAreTwoGroups(String column) {
+        assertThat(read(POOLS, column).groups())
+                .map(MachineGroup::machines)
+                .containsExactlyInAnyOrder(List.of("alder", "elm"), List.of("birch", "cedar"));
+    }
+
+    @Test
+    void applicationsThatDifferInPunctuationAreTwoProposals() {
+        String table = POOLS.replace("Label", "Label,Role").replaceAll("(?m)([+-])$", "$1,web");
+
+        assertThat(read(table, "application=Label").groups())
+                .map(MachineGroup::machines)
+                .containsExactlyInAnyOrder(List.of("alder", "elm"), List.of("birch", "cedar"));
+    }
+
+    @Test
+    void aFurtherSimilarPoolRenamesNoneOfThem() {
+        String more = POOLS + "ash,Windows Server 2019,Shop A*\naspen,Windows Server 2019,Shop A*\n";
+
+        assertThat(read(more, "pool=Label").groups())
+                .hasSize(3)
+                .containsAll(read(POOLS, "pool=Label").groups());
+    }
+
+    @Test
+    void aPoolWithoutARivalKeepsItsName() {
+        assertThat(read(POOLS.replace("A-", "B"), "pool=Label").groups())
+                .map(MachineGroup::name)
+                .containsExactlyInAnyOrder("pool.Shop-A-", "pool.Shop-B");
+    }
+
+    @Test
+    void partnersWhoseLabelIsSpelledInTwoWaysStayTogether() {
+        String table = "Name,OS,Label\nalder,Windows Server 2019,SQL AG\nelm,Windows Server 2019,SQL-AG\n";
+
+        assertThat(read(table, "neverTogether=Label").groups())
+                .singleElement()
+                .satisfies(group -> assertThat(group.machines()).containsExactlyInAnyOrder("alder", "elm"));
+    }
+
+    private static Fleet read(String table, String... columns) {
+        return FleetReader.read(List.of(Sources.text("t.csv", table).with(List.of(columns))));
+    }
+}
