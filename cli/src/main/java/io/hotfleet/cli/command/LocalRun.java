@@ -20,6 +20,7 @@ import io.hotfleet.report.Document;
 import io.hotfleet.report.Format;
 import io.hotfleet.report.rehearsal.Progress;
 import io.hotfleet.report.rehearsal.Report;
+import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
@@ -98,7 +99,7 @@ final class LocalRun {
         VendorData vendor = LocalVendorData.current();
         Fleet fleet = new Assessments(vendor)
                 .fleet(LocalFiles.sources(request.files()), request.options().strict());
-        fleet.diagnostics().forEach(warning -> Messages.print("warning: " + warning.message()));
+        WarningDigest.ranked(fleet.diagnostics()).forEach(warning -> Messages.print("warning: " + warning.message()));
         FaultReport report = FaultyUpdate.rehearse(
                 fleet,
                 fault,

@@ -13,9 +13,10 @@ import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.merge.RingCells;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -30,12 +31,44 @@ final class OpenPoints {
     private static final int VALUES_SHOWN_MAX = 30;
     private static final String SYSTEM = "SYSTEM";
     private static final String WINDOW = "WINDOW";
+    private static final String MEANING = "MEANING";
+    private static final String EXAMPLE_SYSTEM = "Windows Server 2019";
+
+    static final String EXAMPLE_WINDOW = "saturday 22:00-04:00";
+    static final String WINDOW_OPTION = "--window " + WINDOW;
+    static final String LEAVE_OUT_OPTION = "--leave-out-doubtful";
+
+    /// Stands for a value's meaning, which only the user knows. Hotfleet never proposes to leave its servers out.
+    ///
+    /// @param choices what may replace it
+    private record Placeholder(String word, String choices, String example) {
+        static final Placeholder OF_WINDOW =
+                new Placeholder(WINDOW, "times such as \"" + EXAMPLE_WINDOW + "\"", EXAMPLE_WINDOW);
+
+        static Placeholder of(TableMapping.Column column) {
+            if (column.meaning().equals(Column.Other.WINDOW.label())) {
+                return OF_WINDOW;
+            }
+            if (column.meaning().equals(Column.PRODUCT.label())) {
+                return new Placeholder(
+                        SYSTEM, "a name such as \"" + EXAMPLE_SYSTEM + "\" or leave-out", EXAMPLE_SYSTEM);
+            }
+            return column.meaning().equals(ColumnUse.STATE.label())
+                    ? new Placeholder(MEANING, "keep or leave-out", TableAnswers.KEEP)
+                    : new Placeholder("GROUP", "a patch group or leave-out", TableAnswers.LEAVE_OUT);
+        }
+
+        String legend() {
+            return choices + " for " + word;
+        }
+    }
 
     private final SetupProposal proposal;
     private final int rowsMax;
     private final List<String> lines = new ArrayList<>();
     private final Set<String> options = new LinkedHashSet<>();
     private final Set<String> placeholders = new LinkedHashSet<>();
+    private final List<String> exampleAnswers = new ArrayList<>();
 
     /// @param hasWindow whether the command has one for the servers without
     /// @param rowsMax how many doubtful rows to list
@@ -62,9 +95,14 @@ final class OpenPoints {
         return List.copyOf(options);
     }
 
-    /// What to write in place of the placeholders; empty if the options have none.
-    String legend() {
-        return placeholders.isEmpty() ? "" : ", with " + String.join(" and ", placeholders) + ",";
+    /// What to write in place of each placeholder in the options.
+    List<String> placeholders() {
+        return List.copyOf(placeholders);
+    }
+
+    /// The options about values as a reading takes them, with examples in place of their placeholders.
+    List<String> exampleAnswers() {
+        return exampleAnswers;
     }
 
     private void addValues(TableMapping.Column column) {
@@ -74,26 +112,31 @@ final class OpenPoints {
         if (unknown.isEmpty()) {
             return;
         }
-        boolean ofEnvironments = column.meaning().equals(ColumnUse.ENVIRONMENT.label());
         List<TableMapping.Value> shown = unknown.subList(0, Math.min(unknown.size(), VALUES_SHOWN_MAX));
-        List<String> answers = shown.stream()
-                .map(value -> TableAnswers.option(
-                        TableAnswers.value(column.heading(), value.text(), likelyMeaning(column, value.text()))))
-                .toList();
-        String values = shown.stream()
+        String line = shown.stream()
                 .map(value -> "\"%s\" (%d)".formatted(value.text(), value.rows()))
-                .collect(Collectors.joining(", ", "", shown.size() < unknown.size() ? ", …" : ""));
-        String advice = ofEnvironments
-                ? orderOf(shown, column) + "; for test servers, add " + String.join(" ", answers)
-                        + ", or else the same with =production"
-                : "";
-        if (answers.stream().anyMatch(answer -> answer.contains("=" + SYSTEM))) {
-            advice = "; if their versions differ, correct the cells, or pass an export of Active Directory as well";
+                .collect(Collectors.joining(
+                        ", ",
+                        "not understood under \"%s\": ".formatted(column.heading()),
+                        shown.size() < unknown.size() ? ", …" : ""));
+        Function<String, Stream<String>> answers =
+                meaning -> shown.stream().map(value -> TableAnswers.value(column.heading(), value.text(), meaning));
+        if (column.meaning().equals(ColumnUse.ENVIRONMENT.label())) {
+            String asTests =
+                    answers.apply(TableAnswers.TEST).map(TableAnswers::option).collect(Collectors.joining(" "));
+            lines.add(line + orderOf(shown, column) + "; for test servers, add " + asTests
+                    + ", or else the same with =production");
+            return;
         }
-        lines.add("not understood under \"%s\": %s%s".formatted(column.heading(), values, advice));
-        if (!ofEnvironments) {
-            options.addAll(answers);
-        }
+        Placeholder placeholder = Placeholder.of(column);
+        lines.add(
+                placeholder.word().equals(SYSTEM)
+                        ? line
+                                + "; if their versions differ, correct the cells, or pass an export of Active Directory as well"
+                        : line);
+        placeholders.add(placeholder.legend());
+        answers.apply(placeholder.word()).map(TableAnswers::option).forEach(options::add);
+        answers.apply(placeholder.example()).forEach(exampleAnswers::add);
     }
 
     /// What happens to the servers of environments that are not understood.
@@ -106,15 +149,21 @@ final class OpenPoints {
                 .filter(value -> value.meaning().equals(TableAnswers.PRODUCTION))
                 .flatMap(places)
                 .min(Integer::compare);
-        if (production.isEmpty()) {
+        List<Integer> own = unknown.stream().flatMap(places).distinct().sorted().toList();
+        if (production.isEmpty() || own.isEmpty()) {
             return "; until you answer, these do not count as test servers";
         }
-        return unknown.stream()
-                .flatMap(places)
-                .map(place -> groups.get(place)
-                        + (place < production.get()
-                                ? " is ordered before production, like test servers"
-                                : " is ordered after production, and tests no update for it"))
+        Map<Boolean, List<String>> byEarlier = own.stream()
+                .collect(Collectors.groupingBy(
+                        place -> place < production.get(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(groups::get, Collectors.toList())));
+        return byEarlier.entrySet().stream()
+                .map(side -> ChangeWords.names(side.getValue())
+                        + (side.getValue().size() == 1 ? " is" : " are")
+                        + (side.getKey()
+                                ? " ordered before production, like test servers"
+                                : " ordered after production, too late to test an update for it"))
                 .collect(Collectors.joining("; ", "; until you answer, each is a patch group of its own: ", ""));
     }
 
@@ -126,27 +175,6 @@ final class OpenPoints {
                             column.heading(),
                             TableAnswers.option(TableAnswers.value(column.heading(), "STATE", TableAnswers.KEEP))));
         }
-    }
-
-    private String likelyMeaning(TableMapping.Column column, String cell) {
-        if (column.meaning().equals(ColumnUse.ENVIRONMENT.label())) {
-            return TableAnswers.TEST;
-        }
-        if (column.meaning().equals(Column.Other.WINDOW.label())) {
-            return window();
-        }
-        // Only a text without a year or a hint at Windows is likely to be another system.
-        if (column.meaning().equals(Column.PRODUCT.label())
-                && cell.toLowerCase(Locale.ROOT).matches("(?s).*(win|microsoft|server|w2k|20[0-9]{2}).*|[0-9.]+")) {
-            placeholders.add("a name such as \"Windows Server 2019\" or leave-out for " + SYSTEM);
-            return SYSTEM;
-        }
-        return TableAnswers.LEAVE_OUT;
-    }
-
-    private String window() {
-        placeholders.add("times such as \"saturday 22:00-04:00\" for " + WINDOW);
-        return WINDOW;
     }
 
     /// The rows that no answer about a value would settle.
@@ -191,9 +219,8 @@ final class OpenPoints {
         if (!proposal.withoutEdition().isEmpty()) {
             lines.add(SetupText.EDITION_2022_OPEN.of() + ": " + ChangeWords.names(proposal.withoutEdition()));
         }
-        boolean othersRemain = proposal.machines() > withoutSystem.size();
-        if (!doubts.isEmpty() && (othersRemain || !byValue.isEmpty())) {
-            options.add("--leave-out-doubtful");
+        if (!doubts.isEmpty()) {
+            options.add(LEAVE_OUT_OPTION);
         }
     }
 
@@ -217,12 +244,17 @@ final class OpenPoints {
                     proposal.withoutWindow() - proposal.serversWithoutWindow().size();
             lines.add("--window is missing, and the tables have none for "
                     + String.join(", ", proposal.serversWithoutWindow()) + (more > 0 ? " and " + more + " more" : ""));
-            options.add("--window " + window());
+            requireWindow();
         } else if (proposal.machines() == 0
                 && !mayBeInTables
                 && !proposal.mapping().tables().isEmpty()) {
             lines.add("--window is missing, and no column is read as a window");
-            options.add("--window " + window());
+            requireWindow();
         }
+    }
+
+    private void requireWindow() {
+        placeholders.add(Placeholder.OF_WINDOW.legend());
+        options.add(WINDOW_OPTION);
     }
 }

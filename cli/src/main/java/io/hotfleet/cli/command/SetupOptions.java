@@ -171,7 +171,11 @@ final class SetupOptions {
                     .filter(SetupOptions::isAboutTiedNames)
                     .findFirst();
             if (tie.isPresent()) {
-                throw refusalOfTie(guessed, tie.get(), more -> propose(columns, pace, true, more), rowsMax, arguments);
+                throw refusalOfTie(
+                        guessed,
+                        tie.get(),
+                        answer -> next(propose(columns, pace, true, answer), columns, pace, answer, rowsMax),
+                        arguments);
             }
             Optional<ColumnQuestion> codes = guessed.questions().stream()
                     .filter(SetupOptions::isAboutCodes)
@@ -180,12 +184,8 @@ final class SetupOptions {
             List<String> mapped = codes.stream()
                     .map(question -> TableAnswers.column(question.headings().getFirst(), Column.Other.WINDOW.label()))
                     .toList();
-            throw refusal(
-                    codes.isEmpty() ? guessed : propose(columns, pace, true, mapped),
-                    codes,
-                    mapped,
-                    rowsMax,
-                    arguments);
+            SetupProposal refused = codes.isEmpty() ? guessed : propose(columns, pace, true, mapped);
+            throw refusal(refused, next(refused, columns, pace, mapped, rowsMax), codes, mapped, arguments);
         }
         OpenPoints open = new OpenPoints(proposal, true, rowsMax);
         String command = ShellCommand.local()
@@ -198,7 +198,8 @@ final class SetupOptions {
         FleetText heading = new FleetText();
         heading.comment(command);
         output.write(new ByteArrayInputStream((heading + proposal.fleetFile()).getBytes(StandardCharsets.UTF_8)));
-        printMapping(proposal, open);
+        printMapping(proposal, open.lines());
+        warnings(proposal).forEach(Messages::print);
         if (!proposal.groups().isEmpty()) {
             Messages.print(proposal.groups().stream()
                     .map(group -> "%s (%d)".formatted(group.name(), group.machines()))
@@ -210,7 +211,6 @@ final class SetupOptions {
             Messages.print(
                     "warning: no test server is named, so production servers may get an update first; add --test NAMES, or --column environment=HEADING");
         }
-        warnings(proposal).forEach(Messages::print);
         if (proposal.controllers().isEmpty()) {
             Messages.print("found no two controllers of one domain; if you have some, list them under neverTogether");
         } else if (!folded) {
@@ -295,19 +295,20 @@ final class SetupOptions {
     private Failure refusalOfTie(
             SetupProposal proposal,
             ColumnQuestion tie,
-            Function<List<String>, SetupProposal> answered,
-            int rowsMax,
+            Function<List<String>, NextCommand> answered,
             List<String> arguments) {
         Messages.printTable(MappingLines.of(proposal.mapping(), folded));
         Messages.print(MappingLines.oneLine("question: " + tie.withOptions()));
         for (List<String> answer : List.of(tie.yes(), tie.no())) {
-            OpenPoints open = new OpenPoints(answered.apply(answer), window != null, rowsMax);
+            NextCommand open = answered.apply(answer);
             String chosen = TableAnswers.options(answer);
             open.lines().forEach(line -> Messages.print(MappingLines.oneLine("with " + chosen + ": " + line)));
             List<String> options = new ArrayList<>(List.of("--accept-proposals", chosen));
             options.addAll(open.options());
-            Messages.print(MappingLines.oneLine((answer.equals(tie.yes()) ? "if yes" : "if no")
-                    + (open.legend().isEmpty() ? "," : open.legend()) + " run: " + again(arguments, options)));
+            String advice = open.succeeds()
+                    ? open.legend() + " run: " + again(arguments, options)
+                    : ", correct the table, and add " + chosen;
+            Messages.print(MappingLines.oneLine((answer.equals(tie.yes()) ? "if yes" : "if no") + advice));
         }
         return Failure.badInput("no file was written: two columns may have the names; run one of the commands above");
     }
@@ -317,7 +318,7 @@ final class SetupOptions {
                 .anyMatch(question -> !question.proposed().isEmpty());
     }
 
-    private void printMapping(SetupProposal proposal, OpenPoints open) {
+    private void printMapping(SetupProposal proposal, List<String> openPoints) {
         Messages.printTable(MappingLines.of(proposal.mapping(), folded));
         proposal.mapping()
                 .guesses()
@@ -325,7 +326,7 @@ final class SetupOptions {
                         MappingLines.oneLine("guess: " + (folded ? GuessLines.of(guess) : guess.withOptions()))));
         GuessLines.aboutOpenVersions(proposal.mapping()).ifPresent(Messages::print);
         GuessLines.aboutClients(proposal.mapping()).forEach(line -> Messages.print(MappingLines.oneLine(line)));
-        open.lines().forEach(line -> Messages.print(MappingLines.oneLine(line)));
+        openPoints.forEach(line -> Messages.print(MappingLines.oneLine(line)));
     }
 
     /// Reports at once everything that keeps the tables from becoming a fleet.
@@ -334,14 +335,13 @@ final class SetupOptions {
     /// @param codes the question that `mapped` has answered
     private Failure refusal(
             SetupProposal proposal,
+            NextCommand open,
             Optional<ColumnQuestion> codes,
             List<String> mapped,
-            int rowsMax,
             List<String> arguments) {
-        OpenPoints open = new OpenPoints(proposal, window != null, rowsMax);
         List<String> options = new ArrayList<>(open.options());
         options.addAll(0, mapped.stream().map(TableAnswers::option).toList());
-        if (!acceptProposals && !proposal.mapping().guesses().isEmpty()) {
+        if (!acceptProposals && open.guesses()) {
             options.addFirst("--accept-proposals");
         }
         if (proposal.mapping().tables().isEmpty()
@@ -349,7 +349,7 @@ final class SetupOptions {
                 && open.lines().isEmpty()) {
             return Failure.badInput(Objects.toString(proposal.problem(), HAS_FLEET_FILE));
         }
-        printMapping(proposal, open);
+        printMapping(proposal, open.lines());
         codes.ifPresent(question -> Messages.print(
                 MappingLines.oneLine("if \"%s\" does not limit restarts, add %s in place of its other options"
                         .formatted(question.headings().getFirst(), TableAnswers.options(question.no())))));
@@ -363,12 +363,20 @@ final class SetupOptions {
             cause = Objects.toString(proposal.problem(), "the points above need an answer");
         }
         Messages.print(CORRECTIONS);
-        if (options.isEmpty()) {
+        if (options.isEmpty() || !open.succeeds()) {
             return Failure.badInput(cause);
         }
         Messages.print("no file was written: " + cause);
-        return Failure.badInput(
-                "next" + (open.legend().isEmpty() ? "," : open.legend()) + " run: " + again(arguments, options));
+        return Failure.badInput("next" + open.legend() + " run: " + again(arguments, options));
+    }
+
+    /// @param given the answers with which the proposal was made, beside the user's
+    private NextCommand next(SetupProposal proposal, ColumnOption columns, Pace pace, List<String> given, int rowsMax) {
+        return NextCommand.after(proposal, window != null, rowsMax, (answers, addsWindow, leavesOut) -> {
+            List<String> all = Stream.concat(given.stream(), answers.stream()).toList();
+            String schedule = addsWindow ? OpenPoints.EXAMPLE_WINDOW : window;
+            return leavingOut(leavesOut || leaveOutDoubtful, all, more -> propose(columns, pace, true, more, schedule));
+        });
     }
 
     /// @param options already quoted
@@ -384,7 +392,7 @@ final class SetupOptions {
                 .toList();
         return folded
                 ? WarningDigest.harmful(all).stream().map(line -> "warning: " + line)
-                : all.stream()
+                : WarningDigest.ranked(all).stream()
                         .map(warning -> (warning.severity() == Severity.INFO ? "" : "warning: ") + warning.message());
     }
 
@@ -397,20 +405,25 @@ final class SetupOptions {
 
     /// Without a fleet file if the tables lack an answer.
     private SetupProposal propose(ColumnOption columns, Pace pace, boolean accepts) {
-        SetupProposal proposal = propose(columns, pace, accepts, List.of());
-        if (!leaveOutDoubtful || proposal.doubts().isEmpty()) {
+        return leavingOut(leaveOutDoubtful, List.of(), more -> propose(columns, pace, accepts, more));
+    }
+
+    private static SetupProposal leavingOut(
+            boolean leavesOut, List<String> answers, Function<List<String>, SetupProposal> setup) {
+        SetupProposal proposal = setup.apply(answers);
+        if (!leavesOut || proposal.doubts().isEmpty()) {
             return proposal;
         }
-        return propose(
-                columns,
-                pace,
-                accepts,
-                proposal.doubts().stream()
-                        .map(row -> TableChoices.LEAVE_OUT + row.choice())
-                        .toList());
+        Stream<String> rows = proposal.doubts().stream().map(row -> TableChoices.LEAVE_OUT + row.choice());
+        return setup.apply(Stream.concat(answers.stream(), rows).toList());
     }
 
     private SetupProposal propose(ColumnOption columns, Pace pace, boolean accepts, List<String> more) {
+        return propose(columns, pace, accepts, more, window);
+    }
+
+    private SetupProposal propose(
+            ColumnOption columns, Pace pace, boolean accepts, List<String> more, @Nullable String schedule) {
         VendorData vendor = LocalVendorData.current();
         List<Source> sources = LocalFiles.sources(columns.files(files, null, groupAnswers)).stream()
                 .map(file -> file.with(more))
@@ -421,7 +434,7 @@ final class SetupOptions {
                             zone,
                             test,
                             GroupOrder.of(rings, groupOrder),
-                            window,
+                            schedule,
                             testWindow,
                             approval,
                             answer(hotpatching),

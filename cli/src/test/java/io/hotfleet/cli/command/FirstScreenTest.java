@@ -83,7 +83,7 @@ class FirstScreenTest {
                 .hasSizeLessThanOrEqualTo(250);
         assertThat(lines)
                 .anyMatch(line -> line.contains("share the ring"))
-                .anyMatch(line -> line.contains("will miss a first window") && line.contains("NF-BKP01"));
+                .anyMatch(line -> line.contains("wait for the pilots") && line.contains("NF-BKP01"));
         assertThat(String.join("\n", lines))
                 .contains("0-Pilot (6)", "NF-SCADA01", "Not in payroll week", "(NF-BKP01)", "next, run")
                 .doesNotContain("Next openings", "NF-WEB01");

@@ -251,7 +251,7 @@ class InitTest {
                 .containsPattern("5,?200 rows cannot be used")
                 .contains("correct or delete")
                 .doesNotContain("--leave-out-doubtful");
-        assertThat(refused.err().getLast()).endsWith("--value 'OS: Appliance=leave-out'");
+        assertThat(refused.err().getLast()).endsWith("--value 'OS: Appliance=SYSTEM'");
     }
 
     private String withUnusableRows(int count) throws IOException {

@@ -40,6 +40,9 @@ public enum StressText implements MessageCode {
             "add {0} synchronous {0|replica|replicas}", "{0} {0|synchrones Replikat|synchrone Replikate} hinzufügen"),
     STRESS_ELSEWHERE("{0} in another place", "{0}, an einem anderen Ort"),
     STRESS_TOO_LARGE("it depends on more than {0} machines", "es hängt von mehr als {0} Computern ab"),
+    STRESS_ONLY_CONTROLLER(
+            "{0} is the only known controller of its domain, so each restart stops that domain",
+            "{0} ist der einzige bekannte Controller seiner Domäne, daher legt jeder Neustart diese Domäne still"),
     STRESS_ONE_NODE(
             "a cluster of one node stops with every restart",
             "ein Cluster mit einem Knoten fällt bei jedem Neustart aus"),

@@ -18,6 +18,7 @@ import io.hotfleet.rehearsal.scenario.CheckedScenario;
 import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.rehearsal.scenario.InMemoryScenario;
 import io.hotfleet.rehearsal.stress.FleetTrials.Trial;
+import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.wording.Language;
 import java.time.YearMonth;
@@ -123,7 +124,7 @@ public final class FleetStress {
                 subjects,
                 StressYear.of(services, files.policy(), months.tested(), vendor.catalogue()),
                 Diagnostic.messages(warnings),
-                notes(warnings),
+                notes(files),
                 !months.tested().equals(months.baseline()),
                 proposed,
                 serversWithoutService(subjects, proposed),
@@ -223,11 +224,19 @@ public final class FleetStress {
                 .findFirst();
     }
 
-    private static List<Message> notes(List<Diagnostic> warnings) {
-        return warnings.stream()
+    /// The most harmful first.
+    private static List<Message> notes(Fleet files) {
+        List<Message> notes = new ArrayList<>();
+        files.controllerDomains().sole().forEach(name -> notes.add(StressText.STRESS_ONLY_CONTROLLER.of(name)));
+        List<Diagnostic> warnings = Assessment.sorted(files.diagnostics()).stream()
                 .filter(warning -> warning.severity() != Severity.INFO)
-                .map(warning -> CommonText.BILINGUAL.of(warning.message(), Language.DE.message(warning)))
                 .toList();
+        List<String> english = Language.EN.render(() -> WarningDigest.allKinds(warnings));
+        List<String> german = Language.DE.render(() -> WarningDigest.allKinds(warnings));
+        for (int i = 0; i < english.size(); i++) {
+            notes.add(CommonText.BILINGUAL.of(english.get(i), german.get(i)));
+        }
+        return notes;
     }
 
     private static List<Diagnostic> warnings(Fleet files) {

@@ -7,11 +7,15 @@ import org.jspecify.annotations.NullMarked;
 /// What it costs to ignore a warning. The worst comes first.
 @NullMarked
 enum Harm {
+    /// Servers that the files name are missing from the fleet, although nobody chose that.
+    LOST,
+    /// Patching alone stops a service.
+    STOPPED,
     /// Machines do not get a security update, or not in time.
     UNPATCHED,
     /// A protection is missing, so a restart or a bad update can stop a service.
     UNPROTECTED,
-    /// The result lacks machines or rests on input that could not be read.
+    /// The result leaves machines out on purpose, or rests on input that could not be read.
     INCOMPLETE,
     /// A warning without a code, whose harm is unknown.
     UNRATED,
@@ -27,6 +31,15 @@ enum Harm {
 
     static Harm of(Diagnostic warning) {
         return switch (warning.code()) {
+            case FILE_SKIPPED,
+                    ROWS_REJECTED,
+                    ROW_REPEATED,
+                    PRODUCT_CONTRADICTORY,
+                    BUILD_OF_OTHER_PRODUCT,
+                    MACHINE_ROW_MISSING,
+                    EXPORT_INCOMPLETE,
+                    EXPORT_HAS_NEXT_PAGE -> LOST;
+            case ONLY_DOMAIN_CONTROLLER, PLAN_HOST_STOPS_SERVICE -> STOPPED;
             case RINGS_LOSE_RELEASES,
                     LATEST_UPDATE_NOT_IMPORTED,
                     WINDOW_TOO_SHORT,
@@ -54,10 +67,8 @@ enum Harm {
             case PLAN_ONE_RING,
                     AZURE_MAY_PATCH,
                     DOMAIN_CONTROLLERS_NOT_GROUPED,
-                    ONLY_DOMAIN_CONTROLLER,
                     GROUP_MEMBERS_EXCLUDED,
                     PLAN_GROUP_AT_ONCE,
-                    PLAN_HOST_STOPS_SERVICE,
                     PLAN_GUESTS_OUTSIDE_WINDOW,
                     SOAK_TOO_SHORT,
                     PLAN_NO_SOAK_FITS,
@@ -88,10 +99,9 @@ enum Harm {
                     WITNESS_ON_OWN_NODE,
                     WITNESS_HOST_NOT_SPECIFIED,
                     WITNESS_HOST_NOT_MANAGED -> UNPROTECTED;
-            case EXPORT_INCOMPLETE,
-                    ROWS_LEFT_OUT,
+            case ROWS_LEFT_OUT,
                     PRODUCT_UNSUPPORTED,
-                    EXPORT_HAS_NEXT_PAGE,
+                    AZURE_LOCAL_HOST,
                     EXPORT_AT_PAGE_LIMIT,
                     PLAN_EVENTS_IGNORED,
                     SCENARIO_EVENTS_IGNORED,

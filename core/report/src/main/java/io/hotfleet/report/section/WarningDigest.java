@@ -116,6 +116,18 @@ public record WarningDigest(List<String> lines, boolean complete) {
         return of(kinds(english, diagnostics, one -> !one.comesFirst()));
     }
 
+    /// Each warning in full, the most harmful first.
+    public static List<Diagnostic> ranked(List<Diagnostic> diagnostics) {
+        return diagnostics.stream().sorted(Comparator.comparing(Harm::of)).toList();
+    }
+
+    /// One line for each kind, for a result that has no details.
+    public static List<String> allKinds(List<Diagnostic> diagnostics) {
+        return kinds(List.of(), diagnostics, any -> true).stream()
+                .map(kind -> kind.line().text())
+                .toList();
+    }
+
     /// Only the kinds that are never folded away.
     public static List<String> harmful(List<Diagnostic> diagnostics) {
         return of(kinds(List.of(), diagnostics, one -> Harm.of(one).isAlwaysShown()))

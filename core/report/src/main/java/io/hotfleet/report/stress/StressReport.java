@@ -141,6 +141,36 @@ public record StressReport(
                     claimed, List.of(), 0, null, null, null, List.of(), List.of(), null, auxiliary);
         }
 
+        static Subject singlePoint(String machine, Message why) {
+            return new Subject(
+                    machine,
+                    "group",
+                    null,
+                    true,
+                    false,
+                    false,
+                    null,
+                    0,
+                    0,
+                    null,
+                    null,
+                    why,
+                    null,
+                    null,
+                    null,
+                    List.of(machine),
+                    false,
+                    List.of(),
+                    0,
+                    null,
+                    null,
+                    null,
+                    List.of(),
+                    List.of(),
+                    null,
+                    false);
+        }
+
         public Subject with(Picture drawn) {
             return new Subject(
                     name,

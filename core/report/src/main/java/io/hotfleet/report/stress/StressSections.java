@@ -38,7 +38,6 @@ public record StressSections(StressReport report) {
     private static final int LINES_MAX = 40;
     private static final int NAMES_MAX = 12;
     private static final int PAGE_ROWS_MAX = 500;
-    private static final int WARNINGS_MAX = 3;
 
     public Document document(Language language) {
         return new Document(
@@ -103,7 +102,7 @@ public record StressSections(StressReport report) {
     }
 
     public List<Section> withPictures() {
-        StressTable table = new StressTable(report.services());
+        StressTable table = new StressTable(rows());
         List<Section> sections = new ArrayList<>(answer(() -> table.asPage(PAGE_ROWS_MAX)));
         HostsPicture.of(report.services()).ifPresent(sections::add);
         sections.addAll(advice());
@@ -113,15 +112,23 @@ public record StressSections(StressReport report) {
     }
 
     private List<Section> asText() {
-        List<Section> sections = new ArrayList<>(answer(() -> new StressTable(report.services()).asText(LINES_MAX)));
+        List<Section> sections = new ArrayList<>(answer(() -> new StressTable(rows()).asText(LINES_MAX)));
         sections.addAll(advice());
         sections.addAll(notes());
         return sections;
     }
 
+    /// A domain's only controller comes first. It needs no test, so it is not among the report's subjects.
+    private List<Subject> rows() {
+        Stream<Subject> controllers = report.notes().stream()
+                .filter(note -> note.is(StressText.STRESS_ONLY_CONTROLLER))
+                .map(note -> Subject.singlePoint(note.arguments().getFirst().toString(), note));
+        return Stream.concat(controllers, report.services().stream()).toList();
+    }
+
     private List<Section> answer(Supplier<List<Section.Block>> table) {
         List<Section> sections = new ArrayList<>();
-        if (!report.services().isEmpty()) {
+        if (!rows().isEmpty()) {
             sections.add(new Section("failures", text(StressText.STRESS_FAILURES.of()), table.get()));
         }
         MoveSection.of(report).ifPresent(sections::add);
@@ -163,7 +170,11 @@ public record StressSections(StressReport report) {
     }
 
     private List<Section> notes() {
-        List<Message> notes = new ArrayList<>(limited(report.notes(), WARNINGS_MAX));
+        List<Message> notes = new ArrayList<>(limited(
+                report.notes().stream()
+                        .filter(note -> !note.is(StressText.STRESS_ONLY_CONTROLLER))
+                        .toList(),
+                LINES_MAX));
         if (!report.services().isEmpty()) {
             notes.add(StressText.STRESS_LIMITS.of());
         }
