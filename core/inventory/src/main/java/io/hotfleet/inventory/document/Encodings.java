@@ -17,13 +17,16 @@ final class Encodings {
 
     static final Charset CODE_PAGE = Charset.forName("windows-1252");
 
+    private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
+    private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
+
     /// As constants, they are also in a native executable that has no other character sets.
     private static final Map<String, Charset> UNICODE = Map.of(
             "UTF-8", StandardCharsets.UTF_8,
             "UTF-16LE", StandardCharsets.UTF_16LE,
             "UTF-16BE", StandardCharsets.UTF_16BE,
-            "UTF-32LE", Charset.forName("UTF-32LE"),
-            "UTF-32BE", Charset.forName("UTF-32BE"));
+            "UTF-32LE", UTF_32LE,
+            "UTF-32BE", UTF_32BE);
 
     /// ICU rates any bytes as UTF-16 with 10, and a stray zero with 20. It offers UTF-8 only if the bytes fit.
     private static final int CONFIDENCE_MIN = 50;
