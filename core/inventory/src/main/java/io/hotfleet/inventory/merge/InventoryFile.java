@@ -74,6 +74,7 @@ public final class InventoryFile {
     private final DiagnosticGroups rejectedCells = new DiagnosticGroups();
     private final SizeLimit limit;
     private final ReadOptions options;
+    private final Namesakes namesakes;
 
     public InventoryFile(String name, Kind kind, ReadOptions options) {
         this(name, kind, options, SizeLimit.ofThisHeap());
@@ -84,6 +85,7 @@ public final class InventoryFile {
         this.kind = kind;
         this.limit = limit;
         this.options = options;
+        this.namesakes = new Namesakes(options.namesakes());
         this.notes = new Conflicts(options.explained());
     }
 
@@ -114,6 +116,10 @@ public final class InventoryFile {
     /// An empty, lenient file of the same name, in which a reading can be tried out.
     public InventoryFile forTrial() {
         return new InventoryFile(name, kind, new ReadOptions(images(), catalogue(), false, List.of()));
+    }
+
+    public Namesakes namesakes() {
+        return namesakes;
     }
 
     public ColumnFindings columns() {

@@ -35,8 +35,13 @@ final class DomainColumn {
         return index < 0 ? Optional.empty() : Optional.of(new DomainColumn(index, stated >= 0));
     }
 
+    /// Empty if the row names none.
+    String of(Cells.Line line) {
+        return domains.computeIfAbsent(line.cell(index), this::domain);
+    }
+
     void row(String machine, Cells.Line line, ColumnFindings findings) {
-        String domain = domains.computeIfAbsent(line.cell(index), this::domain);
+        String domain = of(line);
         if (!domain.isEmpty()) {
             findings.domain(machine, domain, answered);
         }

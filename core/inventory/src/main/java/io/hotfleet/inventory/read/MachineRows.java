@@ -124,7 +124,7 @@ public final class MachineRows {
         if (exported != null && exported.skip(line.number())) {
             return;
         }
-        String name = exported == null ? names.machine(line) : exported.name();
+        String name = exported == null ? relations.identified(names.machine(line), line) : exported.name();
         if (isLeftOut(name, line.cell(groupIndex)) || relations.leavesOut(name, line)) {
             if (name.isEmpty()) {
                 inventory.tally().skippedLine(InputText.NAMELESS_LINE, line.number());

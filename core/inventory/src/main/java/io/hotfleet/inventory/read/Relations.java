@@ -64,6 +64,13 @@ public final class Relations {
         return omissions.leavesOut(machine, line);
     }
 
+    /// The name of the row's server, with its domain if another domain has a server of that name.
+    String identified(String name, Line line) {
+        return domains.isEmpty()
+                ? name
+                : inventory.namesakes().identified(name, domains.get().of(line));
+    }
+
     /// Returns the row's patch group and window.
     public GroupWindow row(String machine, Line line, @Nullable Window window) {
         String group = line.cell(mapping.index(Other.RING)).toLowerCase(Locale.ROOT);

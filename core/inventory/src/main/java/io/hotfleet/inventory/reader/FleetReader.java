@@ -22,6 +22,7 @@ import io.hotfleet.inventory.grid.GridFile;
 import io.hotfleet.inventory.merge.ColumnFindings;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.Merge;
+import io.hotfleet.inventory.merge.Namesakes;
 import io.hotfleet.inventory.merge.OmittedFacts;
 import io.hotfleet.inventory.merge.ReadOptions;
 import io.hotfleet.inventory.merge.TableSelection;
@@ -38,6 +39,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -174,7 +176,8 @@ public final class FleetReader {
         return merge;
     }
 
-    /// Each file is opened once. YAML files are read first, because a fleet file says how to read the others.
+    /// Each file is opened once, unless the tables have [Namesakes]. YAML files are read first, because a fleet file
+    /// says how to read the others.
     private static Merge merge(List<Source> sources, ReadOptions given, Function<String, Policy> live) {
         if (sources.isEmpty() || sources.size() > SOURCES_MAX) {
             throw new FleetInvalid(sources.size() + " files were given; expected 1 to " + SOURCES_MAX);
@@ -217,6 +220,10 @@ public final class FleetReader {
         }
         List<InventoryFile> files =
                 parts.values().stream().flatMap(List::stream).toList();
+        Set<String> namesakes = Namesakes.among(files);
+        if (given.namesakes().isEmpty() && !namesakes.isEmpty()) {
+            return merge(sources, given.withNamesakes(namesakes), live);
+        }
         TableSelection selection = tableRead ? options.selection() : selection(sources, fleetFiles, live);
         if (options.strict()) {
             requireAllRows(files, selection(sources, fleetFiles, live));

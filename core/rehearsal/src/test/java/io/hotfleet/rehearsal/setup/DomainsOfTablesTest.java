@@ -53,6 +53,27 @@ class DomainsOfTablesTest {
         return Stream.of(rvtools(), withColumn(CONTROLLERS));
     }
 
+    @Test
+    void controllersWithTheSameNamesInTwoDomainsAreTwoPairs() {
+        Source table = Setups.source("servers.csv", """
+                Server,Domain,OS
+                dc01,corp.example,Windows Server 2022 Standard
+                dc02,corp.example,Windows Server 2022 Standard
+                dc01,plant.example,Windows Server 2022 Standard
+                dc02,plant.example,Windows Server 2022 Standard
+                kel-app01,corp.example,Windows Server 2022 Standard
+                """);
+
+        Fleet fleet = Setups.fleet(Setups.accepting(ANSWERS, table), table);
+
+        assertThat(fleet.machines()).hasSize(5);
+        assertThat(stress(fleet).services())
+                .map(StressReport.Subject::members)
+                .containsExactlyInAnyOrder(
+                        List.of("dc01.corp.example", "dc02.corp.example"),
+                        List.of("dc01.plant.example", "dc02.plant.example"));
+    }
+
     @ParameterizedTest
     @MethodSource("tables")
     void eachDomainGetsItsOwnVerdictAndAnOnlyControllerIsNamed(Source table) {
