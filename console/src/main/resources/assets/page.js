@@ -46,15 +46,20 @@ function downloadTable(button) {
   // An apostrophe keeps a spreadsheet from running the text as a formula.
   const field = cell => `"${cell.textContent.trim().replace(/\s+/g, ' ').replace(/^[=+@-]/, "'$&").replaceAll('"', '""')}"`;
   const lines = [...table.rows].map(row => [...row.cells].map(field).join(',') + '\r\n');
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob(['\ufeff', ...lines], { type: 'text/csv' }));
-  link.download = `${button.dataset.table}.csv`;
-  link.click();
+  saveFile(new File(['\ufeff', ...lines], `${button.dataset.table}.csv`, { type: 'text/csv' }));
+}
+
+export function saveFile(file) {
+  Object.assign(document.createElement('a'), { href: URL.createObjectURL(file), download: file.name }).click();
 }
 
 // Changes only what differs, so that focus, scrolling, open details and a slider in the hand stay.
 function update(shown, fresh) {
   if (shown.isEqualNode(fresh) || (shown.dataset?.slot && shown.dataset.slot === fresh.dataset?.slot) || (shown.dataset?.part && shown.dataset.part === fresh.dataset?.part)) {
+    return;
+  }
+  // A form keeps what forms.js has added to it.
+  if (shown.dataset?.form && shown.dataset.form === fresh.dataset?.form && shown.matches('[aria-busy], :has(.refusal, .mistake)')) {
     return;
   }
   if (shown.nodeType !== Node.ELEMENT_NODE || shown.nodeName !== fresh.nodeName || shown.dataset.key !== fresh.dataset.key) {
@@ -81,6 +86,10 @@ export async function load(address, options = {}) {
     headers: { 'X-Requested-With': 'JavaScript' },
     signal: AbortSignal.timeout(ANSWER_MS_MAX),
   });
+  const [, name] = answer.headers.get('Content-Disposition')?.match(/filename="(.+)"/) ?? [];
+  if (name) {
+    return { answer, file: new File([await answer.blob()], name) };
+  }
   return { answer, page: enhance(new DOMParser().parseFromString(await answer.text(), 'text/html')) };
 }
 
@@ -115,7 +124,8 @@ export async function refresh() {
   const address = location.href;
   const { answer, page } = await load(address).catch(() => ({}));
   document.getElementById('stale').hidden = Boolean(answer?.ok);
-  if (answer?.ok && address === location.href) {
+  // The response to a form, such as a preview, may have taken the place of the page.
+  if (answer?.ok && address === location.href && !history.state?.view) {
     update(document.getElementById('main'), page.getElementById('main'));
     loadParts();
   }

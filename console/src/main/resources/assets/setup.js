@@ -1,5 +1,6 @@
 // Sends each step of the set-up with the chosen files, and shows the next one. A refused step stays as it is.
 import { load } from './page.js';
+import { markRefused } from './mistakes.js';
 import { showOpenings } from './chores.js';
 import { isInDialog, savePlace, tableAnswers } from './table.js';
 
@@ -68,6 +69,8 @@ async function send(address, body, restorePlace = () => (byId('problem') ?? byId
       byId('refusal').replaceChildren();
       byId('trial').replaceChildren(page.getElementById('copy'));
       byId('copy').focus();
+    } else if (markRefused(form, page)) {
+      byId('refusal').replaceChildren();
     } else {
       const unknown = address === '/setup/apply' && !(answer?.status < 500);
       refuse(unknown ? unknownOutcome(new Map(fields).get('fleet')) : page?.querySelector('.trouble'));

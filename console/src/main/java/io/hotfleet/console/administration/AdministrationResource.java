@@ -4,6 +4,7 @@ import io.hotfleet.api.Counts;
 import io.hotfleet.api.FleetView;
 import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Mistake;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.ProblemException;
 import io.quarkus.qute.TemplateInstance;
@@ -73,7 +74,7 @@ class AdministrationResource {
     @Path("fleets/{fleet}/removal")
     public Response remove(@PathParam("fleet") String fleet, @RestForm String name) {
         if (!fleet.equals(name)) {
-            throw ProblemException.invalid("/name", "must be the name of the fleet, " + fleet);
+            throw new Mistake("/name", Mistake.Kind.OTHER_FLEET, fleet);
         }
         licensing.remove(fleet);
         patch.remove(fleet);

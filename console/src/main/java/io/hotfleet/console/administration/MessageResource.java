@@ -2,8 +2,7 @@ package io.hotfleet.console.administration;
 
 import io.hotfleet.api.MessageTarget;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
+import io.hotfleet.console.page.Mistake;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -39,19 +38,16 @@ class MessageResource {
         this.targets = targets;
     }
 
-    /// @param name and `form` fill the form, which never contains a Workflows address
+    /// @param form never contains a Workflows address
     /// @param tested the target whose test message was just accepted, or empty
-    ///
     /// @param edited the target that the form replaces; empty if it adds one
     record MessagePage(
             String fleet,
             List<MessageTarget> targets,
             List<String> events,
-            String name,
             String edited,
             MessageTarget.Settings form,
-            String tested,
-            Rejection rejection)
+            String tested)
             implements TemplateInstance {}
 
     @GET
@@ -65,10 +61,8 @@ class MessageResource {
                 all,
                 MessageTarget.EVENTS,
                 edited.map(MessageTarget::target).orElse(""),
-                edited.map(MessageTarget::target).orElse(""),
                 edited.map(MessageTarget::settings).orElse(NEW),
-                text(tested),
-                Rejection.NONE);
+                text(tested));
     }
 
     @POST
@@ -88,45 +82,26 @@ class MessageResource {
                 .filter(one -> !one.isEmpty())
                 .toList();
         String address = Address.orNull(text(url));
-        MessageTarget.Settings form = new MessageTarget.Settings(
-                text(kind),
-                recipients,
-                address == null && recipients.isEmpty() ? Address.orNull(urlSecret) : null,
-                text(language),
-                events,
-                text(zone),
-                text(restartsAt));
-        return Refusal.orForm(
-                () -> {
-                    boolean isTaken = !text(name).equals(edited)
-                            && targets.list(fleet).items().stream()
-                                    .anyMatch(other -> other.target().equals(text(name)));
-                    if (isTaken) {
-                        throw Refusal.nameTaken("/name", text(name));
-                    }
-                    targets.put(
-                            fleet,
-                            Address.required("/name", name),
-                            new MessageTargets.TargetBody(
-                                    form.kind(),
-                                    recipients,
-                                    address,
-                                    form.urlSecret(),
-                                    form.language(),
-                                    events,
-                                    form.zone(),
-                                    form.restartsAt()));
-                    return Address.seeOther(PAGE, fleet);
-                },
-                rejection -> new MessagePage(
-                        fleet,
-                        targets.list(fleet).items(),
-                        MessageTarget.EVENTS,
-                        text(name),
-                        text(edited),
-                        form,
-                        "",
-                        rejection));
+        String keptSecret = address == null && recipients.isEmpty() ? Address.orNull(urlSecret) : null;
+        boolean isTaken = !text(name).equals(edited)
+                && targets.list(fleet).items().stream()
+                        .anyMatch(other -> other.target().equals(text(name)));
+        if (isTaken) {
+            throw new Mistake("/name", Mistake.Kind.NAME_TAKEN, text(name));
+        }
+        targets.put(
+                fleet,
+                Address.required("/name", name),
+                new MessageTargets.TargetBody(
+                        text(kind),
+                        recipients,
+                        address,
+                        keptSecret,
+                        text(language),
+                        events,
+                        text(zone),
+                        text(restartsAt)));
+        return Address.seeOther(PAGE, fleet);
     }
 
     /// A failure is stored with the target, where the page shows it.

@@ -3,10 +3,9 @@ package io.hotfleet.console.administration;
 import io.hotfleet.api.Delivery;
 import io.hotfleet.api.Webhook;
 import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Mistake;
 import io.hotfleet.console.session.Viewer;
 import io.hotfleet.rest.Page;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.rest.ProblemType;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -67,10 +66,7 @@ class WebhookResource {
         if (!replace
                 && patch.webhooks(fleet).items().stream()
                         .anyMatch(other -> other.webhook().equals(Address.orNull(name)))) {
-            throw new ProblemException(
-                    ProblemType.CONFLICT,
-                    "A webhook named '%s' already exists. Choose another name, or select that it is replaced."
-                            .formatted(name.strip()));
+            throw new Mistake("/name", Mistake.Kind.NAME_TAKEN, name.strip());
         }
         patch.putWebhook(
                 fleet,
@@ -104,7 +100,7 @@ class WebhookResource {
         for (String line : lines.lines().filter(text -> !text.isBlank()).toList()) {
             String[] field = line.split("=", 2);
             if (field.length < 2) {
-                throw ProblemException.invalid("/fields", "'%s' must have the form NAME=VALUE".formatted(line));
+                throw new Mistake("/fields", Mistake.Kind.NOT_ASSIGNMENT, line);
             }
             fields.put(field[0].strip(), field[1].strip());
         }

@@ -1,8 +1,6 @@
 package io.hotfleet.console.chore;
 
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.planner.action.PreviewRequest;
 import io.quarkus.qute.TemplateInstance;
@@ -36,7 +34,7 @@ class ClaimResource {
         this.confirmations = confirmations;
     }
 
-    record ClaimPage(String fleet, String decision, List<String> machines, List<String> witnesses, Rejection error)
+    record ClaimPage(String fleet, String decision, List<String> machines, List<String> witnesses)
             implements TemplateInstance {}
 
     @GET
@@ -44,7 +42,7 @@ class ClaimResource {
             @PathParam("fleet") String fleet,
             @PathParam("decision") String decision,
             @RestQuery @Nullable String machines) {
-        return new ClaimPage(fleet, decision, Address.names(machines), WitnessResource.WITNESSES, Rejection.NONE);
+        return new ClaimPage(fleet, decision, Address.names(machines), WitnessResource.WITNESSES);
     }
 
     @POST
@@ -55,20 +53,14 @@ class ClaimResource {
             MultivaluedMap<String, String> submitted) {
         List<String> machines = submitted.getOrDefault("machine", List.of());
         String window = Address.orNull(submitted.getFirst("window"));
-        return Refusal.orForm(
-                () -> {
-                    Edits.ClaimEdit edit = new Edits.ClaimEdit(
-                            machines,
-                            decision.toUpperCase(Locale.ROOT),
-                            Address.orNull(submitted.getFirst("witness")),
-                            window == null
-                                    ? null
-                                    : SelectionResource.window(window).asText());
-                    return confirmations.orSave(fleet, submitted, PreviewRequest.editMachines(edit), () -> {
-                        edits.decide(fleet, edit);
-                        return Address.seeSaved("/fleets/{fleet}/machines", fleet);
-                    });
-                },
-                error -> new ClaimPage(fleet, decision, machines, WitnessResource.WITNESSES, error));
+        Edits.ClaimEdit edit = new Edits.ClaimEdit(
+                machines,
+                decision.toUpperCase(Locale.ROOT),
+                Address.orNull(submitted.getFirst("witness")),
+                window == null ? null : Address.window("/window", window).asText());
+        return confirmations.orSave(fleet, submitted, PreviewRequest.editMachines(edit), () -> {
+            edits.decide(fleet, edit);
+            return Address.seeSaved("/fleets/{fleet}/machines", fleet);
+        });
     }
 }

@@ -3,17 +3,16 @@ package io.hotfleet.console.chore;
 import static io.hotfleet.console.chore.ServiceChanges.optional;
 import static io.hotfleet.console.chore.ServiceChanges.required;
 
+import io.hotfleet.domain.Names;
 import io.hotfleet.api.GroupView;
 import io.hotfleet.api.MachineRow;
 import io.hotfleet.console.fleet.FleetServices;
 import io.hotfleet.console.fleet.Inventory;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
+import io.hotfleet.console.page.Mistake;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.planner.action.PreviewRequest;
-import io.hotfleet.rest.ProblemException;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -83,13 +82,14 @@ class GroupResource {
     }
 
     /// @param stored null for a new group
-    record GroupPage(String fleet, @Nullable GroupView stored, GroupForm form, List<String> kinds, Rejection error)
+    record GroupPage(String fleet, @Nullable GroupView stored, GroupForm form, List<String> kinds)
             implements TemplateInstance {}
 
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery @Nullable String name) {
         GroupView stored = name == null ? null : find(fleet, name).orElseThrow(NotFoundException::new);
-        return page(fleet, stored, stored == null ? GroupForm.EMPTY : GroupForm.of(stored), Rejection.NONE);
+        return new GroupPage(
+                fleet, stored, stored == null ? GroupForm.EMPTY : GroupForm.of(stored), MachineGroup.Kind.words());
     }
 
     /// Whoever edits a proposed group has confirmed it.
@@ -97,25 +97,24 @@ class GroupResource {
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response save(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         GroupForm form = GroupForm.of(submitted);
+if (!Names.isValid(required(submitted, "group"))) {
+throw new Mistake("/group", Mistake.Kind.NOT_ONE_LINE, form.group());
+}
         boolean isAdded = submitted.containsKey("added");
         Optional<GroupView> namesake = find(fleet, form.group());
         GroupView stored = isAdded ? null : namesake.orElse(null);
-        return Refusal.orForm(
-                () -> {
-                    if (isAdded && namesake.isPresent()) {
-                        throw Refusal.nameTaken("/group", namesake.get().group());
-                    }
-                    // An omitted limit would keep its stored value, so the defaults are stated.
-                    Edits.Group group = new Edits.Group(
-                            required(submitted, "group"),
-                            required(submitted, "kind"),
-                            members(fleet, form, stored),
-                            form.maxUnavailable().isEmpty() ? "1" : form.maxUnavailable(),
-                            form.minAvailable().isEmpty() ? "0" : form.minAvailable(),
-                            false);
-                    return put(fleet, submitted, group);
-                },
-                error -> page(fleet, stored, form, error));
+        if (isAdded && namesake.isPresent()) {
+            throw new Mistake("/group", Mistake.Kind.NAME_TAKEN, namesake.get().group());
+        }
+        // An omitted limit would keep its stored value, so the defaults are stated.
+        Edits.Group group = new Edits.Group(
+                required(submitted, "group"),
+                required(submitted, "kind"),
+                members(fleet, form, stored),
+                form.maxUnavailable().isEmpty() ? "1" : form.maxUnavailable(),
+                form.minAvailable().isEmpty() ? "0" : form.minAvailable(),
+                false);
+        return put(fleet, submitted, group);
     }
 
     @POST
@@ -124,8 +123,7 @@ class GroupResource {
     public Response confirm(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         GroupView stored = find(fleet, required(submitted, "group")).orElseThrow(NotFoundException::new);
         Edits.Group group = new Edits.Group(stored.group(), stored.kind(), stored.machines(), null, null, false);
-        return Refusal.orForm(
-                () -> put(fleet, submitted, group), error -> page(fleet, stored, GroupForm.of(stored), error));
+        return put(fleet, submitted, group);
     }
 
     @POST
@@ -152,8 +150,7 @@ class GroupResource {
                 .map(name -> listed.contains(name)
                         ? name
                         : spelled(inventory, fleet, name)
-                                .orElseThrow(() ->
-                                        ProblemException.invalid("/machines", name + " is not a machine of the fleet")))
+                                .orElseThrow(() -> new Mistake("/machines", Mistake.Kind.NO_SUCH_MACHINE, name)))
                 .distinct()
                 .toList();
     }
@@ -168,9 +165,5 @@ class GroupResource {
                 .flatMap(service -> service.groups().stream())
                 .filter(group -> group.group().equalsIgnoreCase(name))
                 .findAny();
-    }
-
-    private static GroupPage page(String fleet, @Nullable GroupView stored, GroupForm form, Rejection error) {
-        return new GroupPage(fleet, stored, form, MachineGroup.Kind.words(), error);
     }
 }

@@ -7,11 +7,8 @@ import io.hotfleet.api.ServicePage;
 import io.hotfleet.api.ServiceView.ServiceMember;
 import io.hotfleet.console.fleet.FleetServices;
 import io.hotfleet.console.fleet.Inventory;
-import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
+import io.hotfleet.console.page.Mistake;
 import io.hotfleet.planner.action.PreviewRequest;
-import io.hotfleet.rest.ProblemException;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -50,12 +47,8 @@ class MoveResource {
         this.changes = changes;
     }
 
-    /// A host that is not known yet has a field of its own, because a misspelt one would seem to remove a danger.
-    ///
-    /// @param service whose members are offered; empty for any machine
-    record MoveForm(String service, String machine, String host, String newHost) {}
-
-    record MovePage(String fleet, MoveForm form, List<ServiceMember> members, List<String> hosts, Rejection error)
+    /// @param members those of the service that the link has named; empty for any machine
+    record MovePage(String fleet, String machine, String host, List<ServiceMember> members, List<String> hosts)
             implements TemplateInstance {}
 
     @GET
@@ -64,39 +57,24 @@ class MoveResource {
             @RestQuery @Nullable String service,
             @RestQuery @Nullable String machine,
             @RestQuery @Nullable String host) {
-        MoveForm form = new MoveForm(
-                Objects.toString(service, ""), Objects.toString(machine, ""), Objects.toString(host, ""), "");
-        return page(fleet, form, Rejection.NONE);
+        ServicePage named = services.named(fleet, Objects.toString(service, ""));
+        List<ServiceMember> members = named.items().stream()
+                .filter(one -> one.service().equals(service))
+                .flatMap(one -> one.members().stream())
+                .filter(member -> !member.state().equals("unregistered"))
+                .toList();
+        return new MovePage(fleet, Objects.toString(machine, ""), Objects.toString(host, ""), members, named.hosts());
     }
 
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response save(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
-        MoveForm form = new MoveForm(
-                optional(submitted, "service"),
-                optional(submitted, "machine"),
-                optional(submitted, "host"),
-                optional(submitted, "newHost"));
-        return Refusal.orForm(
-                () -> {
-                    String machine = GroupResource.spelled(inventory, fleet, required(submitted, "machine"))
-                            .orElseThrow(() -> ProblemException.invalid(
-                                    "/machine", form.machine() + " is not a machine of the fleet"));
-                    String host = Address.required("/runsOn", form.host().isEmpty() ? form.newHost() : form.host());
-                    Edits.Move move = new Edits.Move(List.of(machine), host);
-                    return changes.orSave(
-                            fleet, submitted, PreviewRequest.editMachines(move), () -> edits.move(fleet, move));
-                },
-                error -> page(fleet, form, error));
-    }
-
-    private MovePage page(String fleet, MoveForm form, Rejection error) {
-        ServicePage named = services.named(fleet, form.service());
-        List<ServiceMember> members = named.items().stream()
-                .filter(service -> service.service().equals(form.service()))
-                .flatMap(service -> service.members().stream())
-                .filter(member -> !member.state().equals("unregistered"))
-                .toList();
-        return new MovePage(fleet, form, members, named.hosts(), error);
+        String typed = required(submitted, "machine");
+        String machine = GroupResource.spelled(inventory, fleet, typed)
+                .orElseThrow(() -> new Mistake("/machine", Mistake.Kind.NO_SUCH_MACHINE, typed));
+        // A host that is not known yet has a field of its own, because a misspelt one would seem to remove a danger.
+        String host = required(submitted, optional(submitted, "host").isEmpty() ? "newHost" : "host");
+        Edits.Move move = new Edits.Move(List.of(machine), host);
+        return changes.orSave(fleet, submitted, PreviewRequest.editMachines(move), () -> edits.move(fleet, move));
     }
 }

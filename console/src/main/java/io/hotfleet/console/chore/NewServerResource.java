@@ -4,8 +4,7 @@ import io.hotfleet.api.MachineRow;
 import io.hotfleet.console.fleet.Inventory;
 import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
+import io.hotfleet.console.page.Mistake;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.console.rehearsal.AppliedFiles;
 import io.hotfleet.domain.Product;
@@ -74,7 +73,7 @@ class NewServerResource {
         this.rollouts = rollouts;
     }
 
-    public record Server(
+    private record Server(
             @Nullable String name,
             @Nullable String system,
             @Nullable String roles,
@@ -82,14 +81,18 @@ class NewServerResource {
             @Nullable String ring,
             @Nullable String window) {}
 
-    record NewServer(String fleet, Server form, List<String> systems, List<String> rings, Rejection error)
+    record NewServer(String fleet, String name, String ring, List<String> systems, List<String> rings)
             implements TemplateInstance {}
 
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery @Nullable String name) {
         Policy policy = edits.policy(fleet);
-        Server form = new Server(name, null, null, null, policy.ringName(policy.broadRing()), null);
-        return new NewServer(fleet, form, SYSTEMS, SelectionResource.rings(policy), Rejection.NONE);
+        return new NewServer(
+                fleet,
+                Objects.toString(name, ""),
+                policy.ringName(policy.broadRing()),
+                SYSTEMS,
+                SelectionResource.rings(policy));
     }
 
     @POST
@@ -103,18 +106,13 @@ class NewServerResource {
                 submitted.getFirst("ring"),
                 submitted.getFirst("window"));
         Policy policy = edits.policy(fleet);
-        return Refusal.orForm(
-                () -> confirm(fleet, form, policy, submitted),
-                error -> new NewServer(fleet, form, SYSTEMS, SelectionResource.rings(policy), error));
-    }
 
-    private Response confirm(String fleet, Server form, Policy policy, MultivaluedMap<String, String> submitted) {
         String name = Address.required("/name", form.name);
         if (!HostName.isValid(name)) {
-            throw ProblemException.invalid("/name", "must be " + HostName.ACCEPTED);
+            throw new Mistake("/name", Mistake.Kind.NOT_HOST_NAME, name);
         }
         if (GroupResource.spelled(inventory, fleet, name).isPresent()) {
-            throw ProblemException.invalid("/name", name + " is already in the fleet");
+            throw new Mistake("/name", Mistake.Kind.NAME_TAKEN, name);
         }
         int ring = SelectionResource.rings(policy).indexOf(Address.required("/ring", form.ring));
         if (ring < 0) {
@@ -129,7 +127,7 @@ class NewServerResource {
         List<String> roles = roles(form);
         String domain = Address.orNull(form.domain);
         if (domain != null && !HostName.isValid(domain)) {
-            throw ProblemException.invalid("/domain", "must be " + HostName.ACCEPTED);
+            throw new Mistake("/domain", Mistake.Kind.NOT_HOST_NAME, domain);
         }
         List<Edits.Group> groups =
                 roles.contains(CONTROLLER) ? controllerGroups(fleet).joinedBy(name, domain) : List.of();
@@ -178,8 +176,11 @@ class NewServerResource {
     }
 
     private static Window window(Server form, Policy policy) {
-        Window window = SelectionResource.window(form.window);
-        if (window.name() == null && window.zone() == null && policy.zone() == null) {
+        Window window = Address.window("/window", form.window);
+        if (window.name() != null && policy.scheduleName(window.name()).isEmpty()) {
+throw new Mistake("/window", Mistake.Kind.NOT_SCHEDULE, window.name());
+}
+if (window.name() == null && window.zone() == null && policy.zone() == null) {
             throw ProblemException.invalid(
                     "/window", "needs a time zone such as Europe/Berlin at its end, because the fleet has none");
         }

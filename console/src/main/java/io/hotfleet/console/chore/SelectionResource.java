@@ -2,14 +2,10 @@ package io.hotfleet.console.chore;
 
 import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.planner.action.PreviewRequest;
-import io.hotfleet.rest.ProblemException;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -47,17 +43,19 @@ class SelectionResource {
             String chore,
             List<String> machines,
             List<String> rings,
-            String value,
-            Rejection error,
-            @Nullable ChangePreview effect)
-            implements TemplateInstance {}
+            @Nullable ChangePreview effect) implements TemplateInstance {}
 
     /// A POST, because a page of names may not fit into an address.
     @POST
     @Path("{chore:ring|window|skip|retire}/preview")
     public TemplateInstance ask(
             @PathParam("fleet") String fleet, @PathParam("chore") String chore, @RestForm List<String> machine) {
-        return page(fleet, chore, machine, "", Rejection.NONE);
+        ChangePreview effect = chore.equals("retire") && !machine.isEmpty()
+                ? confirmations
+                        .effect(fleet, PreviewRequest.removeMachines(machine))
+                        .orElse(null)
+                : null;
+        return new Selection(fleet, chore, machine, rings(edits.policy(fleet)), effect);
     }
 
     @POST
@@ -69,31 +67,29 @@ class SelectionResource {
             MultivaluedMap<String, String> submitted) {
         List<String> machines = submitted.getOrDefault("machine", List.of());
         String value = Objects.toString(submitted.getFirst("value"), "");
-        return Refusal.orForm(
-                () -> switch (chore) {
-                    case "ring" ->
-                        move(fleet, submitted, new Edits.MachineEdit(machines, Address.required("/ring", value), null));
-                    case "window" ->
-                        move(
-                                fleet,
-                                submitted,
-                                new Edits.MachineEdit(
-                                        machines, null, window(value).asText()));
-                    case "skip" -> {
-                        Edits.MachineEdit skip = new Edits.MachineEdit(
-                                machines,
-                                null,
-                                null,
-                                Address.required("/reason", value),
-                                submitted.containsKey("letRingsContinue"));
-                        yield afterPreview(fleet, submitted, skip, Address.seeOther("/fleets/{fleet}/holds", fleet));
-                    }
-                    default -> {
-                        machines.forEach(name -> rollouts.takeOut(fleet, name));
-                        yield Address.seeSaved("/fleets/{fleet}/machines", fleet);
-                    }
-                },
-                error -> page(fleet, chore, machines, value, error));
+        return switch (chore) {
+            case "ring" ->
+                move(fleet, submitted, new Edits.MachineEdit(machines, Address.required("/value", value), null));
+            case "window" ->
+                move(
+                        fleet,
+                        submitted,
+                        new Edits.MachineEdit(
+                                machines, null, Address.window("/value", value).asText()));
+            case "skip" -> {
+                Edits.MachineEdit skip = new Edits.MachineEdit(
+                        machines,
+                        null,
+                        null,
+                        Address.required("/value", value),
+                        submitted.containsKey("letRingsContinue"));
+                yield afterPreview(fleet, submitted, skip, Address.seeOther("/fleets/{fleet}/holds", fleet));
+            }
+            default -> {
+                machines.forEach(name -> rollouts.takeOut(fleet, name));
+                yield Address.seeSaved("/fleets/{fleet}/machines", fleet);
+            }
+        };
     }
 
     private Response move(String fleet, MultivaluedMap<String, String> submitted, Edits.MachineEdit edit) {
@@ -108,26 +104,11 @@ class SelectionResource {
         });
     }
 
-    static Window window(@Nullable String text) {
-        try {
-            return Window.parse(Address.required("/window", text));
-        } catch (IllegalArgumentException e) {
-            throw ProblemException.invalid("/window", String.valueOf(e.getMessage()));
-        }
-    }
-
     static List<String> rings(Policy policy) {
         return IntStream.range(0, policy.rings().size())
                 .mapToObj(policy::ringName)
                 .toList();
     }
 
-    private Selection page(String fleet, String chore, List<String> machines, String value, Rejection error) {
-        ChangePreview effect = chore.equals("retire") && !machines.isEmpty()
-                ? confirmations
-                        .effect(fleet, PreviewRequest.removeMachines(machines))
-                        .orElse(null)
-                : null;
-        return new Selection(fleet, chore, machines, rings(edits.policy(fleet)), value, error, effect);
-    }
+    
 }

@@ -4,7 +4,6 @@ import io.hotfleet.console.page.Address;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.planner.action.PreviewRequest;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 
@@ -18,9 +17,7 @@ class ServiceChanges {
     }
 
     Response orSave(String fleet, MultivaluedMap<String, String> submitted, PreviewRequest change, Runnable write) {
-        MultivaluedMap<String, String> fields = new MultivaluedHashMap<>(submitted);
-        fields.putSingle("fromServices", "true");
-        return confirmations.orSave(fleet, fields, change, () -> {
+        return confirmations.orSave(fleet, submitted, change, () -> {
             write.run();
             return Address.seeSaved("/fleets/{fleet}/services", fleet);
         });

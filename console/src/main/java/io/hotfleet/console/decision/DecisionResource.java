@@ -129,7 +129,7 @@ class DecisionResource {
                     DecisionOption.Choice.valueOf(choice.toUpperCase(Locale.ROOT)),
                     alone,
                     Objects.requireNonNullElse(Address.orNull(digest), "none"),
-                    Address.orNull(reason));
+                    Address.line("/reason", reason));
         } catch (CallRefused refused) {
             if (Rejection.of(refused).problem().equals("preview-outdated")) {
                 return conflict(page(fleet, rollout, choice, alone, true));

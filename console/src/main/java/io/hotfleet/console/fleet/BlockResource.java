@@ -2,9 +2,7 @@ package io.hotfleet.console.fleet;
 
 import io.hotfleet.api.BlockView;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
-import io.hotfleet.rest.ProblemException;
+import io.hotfleet.console.page.Mistake;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -38,13 +36,12 @@ class BlockResource {
         this.blocks = blocks;
     }
 
-    /// @param kb and `reason` fill the form; empty for none
-    record BlockList(String fleet, List<BlockView> blocks, String kb, String reason, Rejection error)
-            implements TemplateInstance {}
+    /// @param kb fills the form; empty for none
+    record BlockList(String fleet, List<BlockView> blocks, String kb) implements TemplateInstance {}
 
     @GET
     public TemplateInstance list(@PathParam("fleet") String fleet, @RestQuery @Nullable String kb) {
-        return page(fleet, kb, null, Rejection.NONE);
+        return new BlockList(fleet, restraints.blocks(fleet).items(), Objects.toString(kb, ""));
     }
 
     @POST
@@ -53,17 +50,13 @@ class BlockResource {
             @RestForm @Nullable String kb,
             @RestForm @Nullable String reason,
             @RestForm boolean everywhere) {
-        return Refusal.orForm(
-                () -> {
-                    Rollouts.Reason why = new Rollouts.Reason(Address.required("/reason", reason));
-                    if (everywhere) {
-                        blocks.blockEverywhere(number(kb), why);
-                    } else {
-                        blocks.block(fleet, number(kb), why);
-                    }
-                    return Address.seeOther(PAGE, fleet);
-                },
-                error -> page(fleet, kb, reason, error));
+        Rollouts.Reason why = new Rollouts.Reason(Address.required("/reason", reason));
+        if (everywhere) {
+            blocks.blockEverywhere(number(kb), why);
+        } else {
+            blocks.block(fleet, number(kb), why);
+        }
+        return Address.seeOther(PAGE, fleet);
     }
 
     @POST
@@ -78,15 +71,10 @@ class BlockResource {
         return Address.seeOther(PAGE, fleet);
     }
 
-    private TemplateInstance page(String fleet, @Nullable String kb, @Nullable String reason, Rejection error) {
-        return new BlockList(
-                fleet, restraints.blocks(fleet).items(), Objects.toString(kb, ""), Objects.toString(reason, ""), error);
-    }
-
     private static String number(@Nullable String kb) {
         String digits = Address.required("/kb", kb).replaceFirst("(?i)^KB\\s*", "");
         if (!digits.matches("[0-9]+")) {
-            throw ProblemException.invalid("/kb", "must be a KB number such as KB5131077");
+            throw new Mistake("/kb", Mistake.Kind.NOT_KB, digits);
         }
         return "KB" + digits;
     }

@@ -4,8 +4,6 @@ import io.hotfleet.api.Dismissal;
 import io.hotfleet.api.RolloutHealth;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -37,13 +35,16 @@ class HealthResource {
         this.verdicts = verdicts;
     }
 
-    record HealthPage(
-            String fleet, RolloutView rollout, RolloutHealth health, List<Dismissal> dismissals, Rejection error)
+    record HealthPage(String fleet, RolloutView rollout, RolloutHealth health, List<Dismissal> dismissals)
             implements TemplateInstance {}
 
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet, @PathParam("rollout") String rollout) {
-        return page(fleet, rollout, Rejection.NONE);
+        return new HealthPage(
+                fleet,
+                rollouts.rollout(fleet, rollout),
+                verdicts.health(fleet, rollout),
+                verdicts.dismissals(fleet).items());
     }
 
     @POST
@@ -53,18 +54,14 @@ class HealthResource {
             @RestForm @Nullable String finding,
             @RestForm @Nullable String reason,
             @RestForm boolean always) {
-        return Refusal.orForm(
-                () -> {
-                    String id = Address.required("/finding", finding);
-                    Rollouts.Reason why = new Rollouts.Reason(Address.orNull(reason));
-                    if (always) {
-                        verdicts.dismissAlways(fleet, id, why);
-                    } else {
-                        verdicts.dismiss(fleet, rollout, id, why);
-                    }
-                    return Address.seeOther(PAGE, fleet, rollout);
-                },
-                error -> page(fleet, rollout, error));
+        String id = Address.required("/finding", finding);
+        Rollouts.Reason why = new Rollouts.Reason(Address.orNull(reason));
+        if (always) {
+            verdicts.dismissAlways(fleet, id, why);
+        } else {
+            verdicts.dismiss(fleet, rollout, id, why);
+        }
+        return Address.seeOther(PAGE, fleet, rollout);
     }
 
     @POST
@@ -81,14 +78,5 @@ class HealthResource {
             verdicts.restore(fleet, rollout, id);
         }
         return Address.seeOther(PAGE, fleet, rollout);
-    }
-
-    private TemplateInstance page(String fleet, String rollout, Rejection error) {
-        return new HealthPage(
-                fleet,
-                rollouts.rollout(fleet, rollout),
-                verdicts.health(fleet, rollout),
-                verdicts.dismissals(fleet).items(),
-                error);
     }
 }

@@ -2,14 +2,13 @@ package io.hotfleet.console.fleet;
 
 import io.hotfleet.api.BlockView;
 import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Mistake;
 import io.hotfleet.console.preview.ActionForm;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.rest.Page;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.rest.ProblemType;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -68,7 +67,7 @@ class HoldResource {
         // Replacing another hold would release the machines that it covers.
         if (restraints.allHolds(fleet).items().stream()
                 .anyMatch(other -> other.hold().equals(hold))) {
-            throw new ProblemException(ProblemType.CONFLICT, "A hold named '%s' already exists.".formatted(hold));
+            throw new Mistake("/name", Mistake.Kind.NAME_TAKEN, hold);
         }
         Restraints.HoldRequest request = new Restraints.HoldRequest(
                 form.text("ring"),
@@ -102,7 +101,7 @@ class HoldResource {
                 .replaceAll("[^\\w.-]+", "-")
                 .replaceAll("^[._-]+|-+$", "");
         if (plain.isEmpty()) {
-            throw ProblemException.invalid("/name", "must contain a letter from A to Z or a digit");
+            throw new Mistake("/name", Mistake.Kind.NO_LETTER, name);
         }
         return plain;
     }
@@ -116,9 +115,9 @@ class HoldResource {
                             .withLaterOffsetAtOverlap()
                             .toInstant();
         } catch (DateTimeParseException e) {
-            throw ProblemException.invalid("/until", "must be a date and time such as 2027-01-04T08:00");
+            throw new Mistake("/until", Mistake.Kind.NOT_DATE, until);
         } catch (DateTimeException e) {
-            throw ProblemException.invalid("/zone", "must be a time zone such as Europe/Berlin or UTC");
+            throw new Mistake("/zone", Mistake.Kind.NOT_ZONE, zone);
         }
     }
 }

@@ -49,8 +49,8 @@ class MonthResource {
                 fleet,
                 month,
                 action,
-                approves ? Address.required("/reason", reason) : null,
-                approves ? null : Address.orNull(reason),
+                approves ? Address.required("/reason", Address.line("/reason", reason)) : null,
+                approves ? null : Address.line("/reason", reason),
                 Address.orNull(digest));
         return Address.seeOther("/fleets/{fleet}", fleet);
     }

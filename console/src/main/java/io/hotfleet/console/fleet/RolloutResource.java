@@ -9,7 +9,6 @@ import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UndoPreview;
 import io.hotfleet.api.UnitView;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
 import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.ActionForm;
 import io.hotfleet.console.preview.Confirmations;
@@ -18,6 +17,7 @@ import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.rest.Page;
+import io.hotfleet.rest.client.CallRefused;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -77,12 +77,13 @@ class RolloutResource {
     record UndoPage(String fleet, RolloutView rollout, UndoPreview preview, boolean back) implements TemplateInstance {}
 
     /// @param machine the names to which the operator has narrowed it
+    /// @param outdated whether the operator has confirmed another preview
     record CumulativePage(
             String fleet,
             CumulativeSteering.CumulativePreview preview,
             String machine,
             ChangePreview effect,
-            Rejection error)
+            boolean outdated)
             implements TemplateInstance {}
 
     /// Says what will happen, before it does.
@@ -202,26 +203,20 @@ class RolloutResource {
 
     @GET
     @Path("{rollout}/cumulative")
-    public Response confirmCumulative(
+    public TemplateInstance confirmCumulative(
             @PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @RestQuery String machine) {
-        List<String> names = Address.names(machine);
-        return Refusal.orForm(
-                () -> Response.ok(cumulativePage(fleet, rollout, names, names, Rejection.NONE)
-                                .render())
-                        .build(),
-                error -> cumulativePage(fleet, rollout, names, List.of(), error));
+        return cumulativePage(fleet, rollout, Address.names(machine), false);
     }
 
-    private CumulativePage cumulativePage(
-            String fleet, String rollout, List<String> typed, List<String> previewed, Rejection error) {
+    private CumulativePage cumulativePage(String fleet, String rollout, List<String> names, boolean outdated) {
         return new CumulativePage(
                 fleet,
-                rollouts.previewCumulative(fleet, rollout, previewed),
-                String.join(", ", typed),
+                rollouts.previewCumulative(fleet, rollout, names),
+                String.join(", ", names),
                 confirmations
-                        .effect(fleet, PreviewRequest.of(new RolloutAction.Cumulative(previewed, null), rollout))
+                        .effect(fleet, PreviewRequest.of(new RolloutAction.Cumulative(names, null), rollout))
                         .orElse(null),
-                error);
+                outdated);
     }
 
     @POST
@@ -232,18 +227,23 @@ class RolloutResource {
             @PathParam("rollout") String rollout,
             MultivaluedMap<String, String> submitted) {
         ActionForm form = new ActionForm(submitted);
-        if (submitted.containsKey("preview")) {
-            return confirmCumulative(fleet, rollout, form.text("machine"));
-        }
         List<String> names = Address.names(form.text("machine"));
+        if (submitted.containsKey("preview")) {
+            return Response.ok(cumulativePage(fleet, rollout, names, false).render())
+                    .build();
+        }
         RolloutAction chosen = new RolloutAction.Cumulative(names, form.required("confirmed"));
-        // A list that was edited after the preview is refused, and gets a preview of its own.
-        return Refusal.orForm(
-                () -> {
-                    rollouts.steer(fleet, rollout, chosen.kind().verb(), form.query(chosen));
-                    return Address.seeOther("/fleets/{fleet}", fleet);
-                },
-                error -> cumulativePage(
-                        fleet, rollout, names, error.problem().equals("preview-outdated") ? names : List.of(), error));
+        try {
+            rollouts.steer(fleet, rollout, chosen.kind().verb(), form.query(chosen));
+        } catch (CallRefused refused) {
+            if (!Rejection.of(refused).problem().equals("preview-outdated")) {
+                throw refused;
+            }
+            // A list that was edited after the preview gets a preview of its own.
+            return Response.status(Response.Status.CONFLICT)
+                    .entity(cumulativePage(fleet, rollout, names, true).render())
+                    .build();
+        }
+        return Address.seeOther("/fleets/{fleet}", fleet);
     }
 }

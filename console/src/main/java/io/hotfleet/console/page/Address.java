@@ -1,5 +1,6 @@
 package io.hotfleet.console.page;
 
+import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.Durations;
 import io.hotfleet.rest.ProblemException;
 import jakarta.enterprise.context.RequestScoped;
@@ -46,16 +47,33 @@ public class Address {
     /// A field without which no service can be asked.
     public static String required(String pointer, String text) {
         if (orNull(text) == null) {
-            throw ProblemException.invalid(pointer, "is missing");
+            throw new Mistake(pointer, Mistake.Kind.MISSING, "");
         }
         return text.strip();
     }
 
+    /// An optional text that becomes part of an address, where a service could not say which field is wrong.
+    public static String line(String pointer, String text) {
+        String line = orNull(text);
+        if (line != null && line.chars().anyMatch(Character::isISOControl)) {
+            throw new Mistake(pointer, Mistake.Kind.NOT_ONE_LINE, line);
+        }
+        return line;
+    }
+
     public static int minutes(String pointer, String text) {
         if (!text.matches("[0-9]{1,6}[mhd]")) {
-            throw ProblemException.invalid(pointer, "must be a duration such as 30m or 2h");
+            throw new Mistake(pointer, Mistake.Kind.NOT_DURATION, text);
         }
         return (int) (Durations.seconds(text) / 60);
+    }
+
+    public static Window window(String pointer, String text) {
+        try {
+            return Window.parse(required(pointer, text));
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.invalid(pointer, String.valueOf(e.getMessage()));
+        }
     }
 
     /// The query of this page with one parameter replaced; a list begins anew unless that is its cursor.
@@ -73,6 +91,17 @@ public class Address {
                         .filter(text -> !text.isEmpty())
                         .map(text -> encoded(field.getKey()) + "=" + encoded(text)))
                 .collect(Collectors.joining("&", "?", ""));
+    }
+
+    /// The action of a form that is sent to its own page. The page's query would be refused there.
+    public String path() {
+        return request.getRequestUri().getRawPath();
+    }
+
+    /// The action of a form whose route reads the query too.
+    public String pathAndQuery() {
+        String query = request.getRequestUri().getRawQuery();
+        return query == null ? path() : path() + "?" + query;
     }
 
     /// With a slash at its end.

@@ -31,6 +31,8 @@ class AssetResource {
             Map.entry(SHARED_WITH_REPORTS, "text/css"),
             Map.entry("favicon.svg", "image/svg+xml"),
             Map.entry("page.js", "text/javascript"),
+            Map.entry("forms.js", "text/javascript"),
+            Map.entry("mistakes.js", "text/javascript"),
             Map.entry("live.js", "text/javascript"),
             Map.entry("chores.css", "text/css"),
             Map.entry("effect.js", "text/javascript"),

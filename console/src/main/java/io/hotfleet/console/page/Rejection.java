@@ -14,13 +14,14 @@ import org.jspecify.annotations.NullMarked;
 /// @param problem the last part of the problem's type, such as `window-missing`; empty if there is none
 /// @param field the name of the invalid field; empty if the message names none
 /// @param message empty if nothing was rejected
+/// @param value what the text of a [Mistake] quotes; its kind is then the `problem`
 @NullMarked
 @TemplateData
-public record Rejection(String problem, String field, String message) {
-    public static final Rejection NONE = new Rejection("", "", "");
+public record Rejection(String problem, String field, String message, String value) {
+    public static final Rejection NONE = new Rejection("", "", "", "");
 
-    /// The last name in a JSON pointer at the start of a message, such as `/rings/0/name: is missing`.
-    private static final Pattern FIELD = Pattern.compile("[\\w/]*/([A-Za-z]\\w*)(?:/\\d+)?: ");
+    /// The last name in a JSON pointer at the start of a message, such as `/rings/0/name: is missing`, or a parameter.
+    private static final Pattern FIELD = Pattern.compile("(?:[\\w/]*/|(?=[a-z]))([A-Za-z]\\w*)(?:/\\d+)?: ");
 
     private static final Pattern LIST_ITEM = Pattern.compile("[\\w/]*/\\d");
 
@@ -33,6 +34,11 @@ public record Rejection(String problem, String field, String message) {
     public boolean isShortened() {
         boolean namesListItem = !field.isEmpty() && LIST_ITEM.matcher(message).lookingAt();
         return namesListItem || !reason().equals(withoutField());
+    }
+
+    /// The pointer of the message and the problem's type, by which `forms.js` finds the field.
+    public String place() {
+        return problem + "/" + (field.isEmpty() ? "" : message.substring(0, message.indexOf(": ")));
     }
 
     private String withoutField() {
@@ -48,12 +54,15 @@ public record Rejection(String problem, String field, String message) {
     }
 
     static Rejection of(ProblemException problem) {
-        return of(problem.type().urn(), String.valueOf(problem.getMessage()));
+        Rejection plain = of(problem.type().urn(), String.valueOf(problem.getMessage()));
+        return problem instanceof Mistake mistake
+                ? new Rejection(mistake.kind().name(), plain.field, plain.message, mistake.value())
+                : plain;
     }
 
     static Rejection of(String type, String message) {
         Matcher field = FIELD.matcher(message);
         return new Rejection(
-                type.substring(type.lastIndexOf(':') + 1), field.lookingAt() ? field.group(1) : "", message);
+                type.substring(type.lastIndexOf(':') + 1), field.lookingAt() ? field.group(1) : "", message, "");
     }
 }

@@ -1,8 +1,8 @@
 package io.hotfleet.console.policy;
 
 import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Mistake;
 import io.hotfleet.domain.time.Durations;
-import io.hotfleet.rest.ProblemException;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.math.BigDecimal;
 import java.util.Objects;
@@ -26,12 +26,12 @@ record Fields(MultivaluedMap<String, String> submitted) {
 
     /// Empty for a blank field.
     static Optional<Integer> whole(String pointer, String text) {
-        return number(pointer, text, "[0-9]{1,9}", "a whole number").map(Integer::valueOf);
+        return number(pointer, text, "[0-9]{1,9}", Mistake.Kind.NOT_WHOLE).map(Integer::valueOf);
     }
 
     /// A number without a unit is refused, because `2` could mean days as well as minutes.
     static Optional<Integer> minutes(String pointer, String text) {
-        return number(pointer, text, "0|[0-9]{1,6}[mhd]", "a duration such as 30m, 12h or 2d")
+        return number(pointer, text, "0|[0-9]{1,6}[mhd]", Mistake.Kind.NOT_DURATION)
                 .map(spelling -> spelling.equals("0") ? 0 : (int) (Durations.seconds(spelling) / 60));
     }
 
@@ -44,13 +44,13 @@ record Fields(MultivaluedMap<String, String> submitted) {
     }
 
     static Optional<BigDecimal> decimal(String pointer, String text) {
-        return number(pointer, text, "[0-9]{1,9}(\\.[0-9]{1,9})?|\\.[0-9]{1,9}", "a number such as 12.5")
+        return number(pointer, text, "[0-9]{1,9}(\\.[0-9]{1,9})?|\\.[0-9]{1,9}", Mistake.Kind.NOT_DECIMAL)
                 .map(BigDecimal::new);
     }
 
-    private static Optional<String> number(String pointer, String text, String pattern, String expected) {
+    private static Optional<String> number(String pointer, String text, String pattern, Mistake.Kind otherwise) {
         if (!text.isEmpty() && !text.matches(pattern)) {
-            throw ProblemException.invalid(pointer, "'%s' must be %s".formatted(text, expected));
+            throw new Mistake(pointer, otherwise, text);
         }
         return Optional.of(text).filter(digits -> !digits.isEmpty());
     }

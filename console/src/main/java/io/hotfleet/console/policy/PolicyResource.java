@@ -3,8 +3,6 @@ package io.hotfleet.console.policy;
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.console.map.Maps;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.page.Trouble;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.FleetProblem;
@@ -49,14 +47,7 @@ class PolicyResource {
         this.policies = policies;
     }
 
-    /// @param error why the form was refused, if it was
-    record PolicyPage(
-            String fleet,
-            PolicyForm form,
-            boolean saved,
-            List<FleetProblem> faults,
-            Rejection error,
-            Membership membership)
+    record PolicyPage(String fleet, PolicyForm form, boolean saved, List<FleetProblem> faults, Membership membership)
             implements TemplateInstance {}
 
     public record Membership(Map<Integer, Members> byPosition) {
@@ -85,7 +76,6 @@ class PolicyResource {
                             .flatMap(page -> page.items().stream())
                             .filter(problem -> problem.kind().equals("POLICY"))
                             .toList(),
-                    Rejection.NONE,
                     new Membership(members(fleet, current)));
         }
     }
@@ -117,12 +107,7 @@ class PolicyResource {
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response save(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         PolicyForm form = PolicyForm.of(new Fields(submitted));
-        return Refusal.orForm(
-                () -> put(fleet, form, submitted),
-                error -> new PolicyPage(fleet, form, false, List.of(), error, new Membership(Map.of())));
-    }
 
-    private Response put(String fleet, PolicyForm form, MultivaluedMap<String, String> submitted) {
         try (RestResponse<Policy> current = policies.policy(fleet)) {
             Policy read = current.getEntity();
             PolicyRequest policy = PolicyRequest.of(read, form.appliedTo(read));

@@ -3,6 +3,7 @@ package io.hotfleet.console.policy;
 import static io.hotfleet.console.policy.PolicyForm.plain;
 
 import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Mistake;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.rest.ProblemException;
 import java.math.BigDecimal;
@@ -109,11 +110,10 @@ record RingsForm(List<Row> rows, List<OrderRow> order) {
         List<Map.Entry<Integer, Policy.Ring>> moved = new ArrayList<>();
         for (int n = 0; n < rows.size(); n++) {
             if (rows.get(n).used()) {
-                Policy.Ring ring = ring(
-                        rows.get(n),
-                        n < current.rings().size() ? current.rings().get(n) : NEW_RING);
+                Policy.Ring ring =
+                        ring(n, n < current.rings().size() ? current.rings().get(n) : NEW_RING);
                 Optional<Integer> position =
-                        Fields.whole("/rings/position", rows.get(n).position());
+                        Fields.whole("/position" + n, rows.get(n).position());
                 if (position.isEmpty()) {
                     rings.add(
                             (int) rings.stream()
@@ -126,6 +126,9 @@ record RingsForm(List<Row> rows, List<OrderRow> order) {
                 } else {
                     moved.add(Map.entry(position.get(), ring));
                 }
+            } else if (n >= current.rings().size()
+                    && (!rows.get(n).position().isEmpty() || rows.get(n).production())) {
+                throw new Mistake("/share" + n, Mistake.Kind.RING_WITHOUT_MEMBERS, "");
             }
         }
         moved.sort(Map.Entry.comparingByKey());
@@ -166,6 +169,8 @@ record RingsForm(List<Row> rows, List<OrderRow> order) {
                 : IntStream.range(0, order.size())
                         .filter(n -> order.get(n).used())
                         .mapToObj(n -> {
+                            Address.required("/first" + n, order.get(n).first());
+                            Address.required("/then" + n, order.get(n).then());
                             Policy.Order before = n < current.orders().size()
                                     ? current.orders().get(n)
                                     : NEW_ORDER;
@@ -176,21 +181,22 @@ record RingsForm(List<Row> rows, List<OrderRow> order) {
                         .toList();
     }
 
-    private static Policy.Ring ring(Row row, Policy.Ring before) {
+    private Policy.Ring ring(int n, Policy.Ring before) {
+        Row row = rows.get(n);
         return new Policy.Ring(
                 Address.orNull(row.name()),
-                Fields.decimal("/rings/share", row.share())
+                Fields.decimal("/share" + n, row.share())
                         .map(BigDecimal::doubleValue)
                         .orElse(0.0),
-                Fields.minutes("/rings/soak", row.soak()).orElse(null),
+                Fields.minutes("/soak" + n, row.soak()).orElse(null),
                 entered(row.machines(), before.machines()),
                 entered(row.roles(), before.roles()),
                 before.assigned(),
-                Fields.whole("/rings/perRole", row.perRole()).orElse(null),
-                Fields.decimal("/rings/batch", row.batch())
+                Fields.whole("/perRole" + n, row.perRole()).orElse(null),
+                Fields.decimal("/batch" + n, row.batch())
                         .map(BigDecimal::doubleValue)
                         .orElse(null),
-                Fields.minutes("/rings/batchSoak", row.batchSoak()).orElse(null),
+                Fields.minutes("/batchSoak" + n, row.batchSoak()).orElse(null),
                 row.production() ? Boolean.FALSE : null);
     }
 

@@ -1,18 +1,24 @@
 package io.hotfleet.console.policy;
 
 import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Mistake;
+import io.hotfleet.domain.Names;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.ScheduleRules;
+import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.rest.ProblemException;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -68,43 +74,101 @@ record SchedulesForm(String version, String zone, List<Named> schedules, List<Na
                         .toList());
     }
 
+    /// A row counts as soon as one of its fields is filled, so that an incomplete one is refused and not dropped.
     Policy appliedTo(Policy current) {
-        if (zone.isEmpty()) {
-            throw ProblemException.invalid("/zone", "is missing");
+        Policy named = current.with(PolicySetting.ZONE, Address.required("/zone", zone))
+                .with(PolicySetting.SCHEDULES, enteredSchedules());
+        try {
+            named = named.with(PolicySetting.ZONE, named.zoneId().getId());
+        } catch (IllegalArgumentException e) {
+            throw new Mistake("/zone", Mistake.Kind.NOT_ZONE, zone);
         }
-        Policy policy = current.with(PolicySetting.ZONE, zone)
-                .with(PolicySetting.SCHEDULES, byName(schedules))
-                .with(PolicySetting.RING_WINDOWS, byName(rings))
-                .with(
-                        PolicySetting.FREEZES,
-                        freezes.stream()
-                                .filter(row -> !(row.from() + row.to()).isEmpty())
-                                .map(row -> new Freeze(
-                                        row.name().isEmpty() ? row.from() : row.name(),
-                                        date(row.from()),
-                                        date(row.to()),
-                                        Address.orNull(row.ring()),
-                                        Address.orNull(row.reason())))
-                                .toList());
+        Policy policy = named.with(PolicySetting.RING_WINDOWS, enteredRingWindows(named))
+                .with(PolicySetting.FREEZES, enteredFreezes());
         ScheduleRules.fault(policy).ifPresent(fault -> {
             throw ProblemException.invalid("/" + fault.getKey(), fault.getValue());
         });
-        return policy.with(PolicySetting.ZONE, policy.zoneId().getId());
+        return policy;
     }
 
-    private static Map<String, String> byName(List<Named> rows) {
-        return rows.stream()
-                .filter(row -> !row.text().isEmpty())
-                .collect(Collectors.toMap(Named::name, Named::text, (_, _) -> {
-                    throw ProblemException.invalid("/schedules", "must have different names");
-                }));
+    private Map<String, String> enteredSchedules() {
+        Map<String, String> entered = new HashMap<>();
+        Set<String> taken = new HashSet<>();
+        for (int n = 0; n < schedules.size(); n++) {
+            Named row = schedules.get(n);
+            String field = "/schedule" + n;
+            if (row.equals(NO_SCHEDULE)) {
+                continue;
+            }
+            if (!Window.NAME.matcher(Address.required(field, row.name())).matches()) {
+                throw new Mistake(field, Mistake.Kind.NOT_ONE_WORD, row.name());
+            }
+            requireNew(field, row.name(), taken);
+            if (Address.window(field + "text", row.text()).name() != null) {
+                throw new Mistake(field + "text", Mistake.Kind.NOT_SCHEDULE, row.text());
+            }
+            entered.put(row.name(), row.text());
+        }
+        return entered;
     }
 
-    private static LocalDate date(String text) {
+    /// @param named has the zone and the schedules to which a window may refer
+    private Map<String, String> enteredRingWindows(Policy named) {
+        Map<String, String> entered = new HashMap<>();
+        for (int n = 0; n < rings.size(); n++) {
+            Named row = rings.get(n);
+            if (!row.text().isEmpty()) {
+                try {
+                    Window.parse(row.text()).resolve(named);
+                } catch (IllegalArgumentException e) {
+                    throw ProblemException.invalid("/ring" + n + "text", String.valueOf(e.getMessage()));
+                }
+                entered.put(row.name(), row.text());
+            }
+        }
+        return entered;
+    }
+
+    private List<Freeze> enteredFreezes() {
+        List<Freeze> entered = new ArrayList<>();
+        Set<String> taken = new HashSet<>();
+        for (int n = 0; n < freezes.size(); n++) {
+            if (!freezes.get(n).equals(NO_FREEZE)) {
+                Freeze freeze = freeze("/freeze" + n, freezes.get(n));
+                requireNew("/freeze" + n, freeze.name(), taken);
+                entered.add(freeze);
+            }
+        }
+        return entered;
+    }
+
+    private static Freeze freeze(String field, Days row) {
+        LocalDate from = date(field + "from", row.from());
+        LocalDate to = date(field + "to", row.to());
+        String name = row.name().isEmpty() ? row.from() : row.name();
+        if (!Freeze.NAME.matcher(name).matches()) {
+            throw new Mistake(field, Mistake.Kind.NOT_ONE_LINE, name);
+        }
+        if (to.isBefore(from)) {
+            throw new Mistake(field + "to", Mistake.Kind.ENDS_BEFORE_START, row.to());
+        }
+        if (!row.reason().isEmpty() && !Freeze.REASON.matcher(row.reason()).matches()) {
+            throw new Mistake(field + "reason", Mistake.Kind.NOT_ONE_LINE, row.reason());
+        }
+        return new Freeze(name, from, to, Address.orNull(row.ring()), Address.orNull(row.reason()));
+    }
+
+    private static void requireNew(String field, String name, Set<String> taken) {
+        if (!taken.add(Names.key(name))) {
+            throw new Mistake(field, Mistake.Kind.NAME_TAKEN, name);
+        }
+    }
+
+    private static LocalDate date(String field, String text) {
         try {
-            return LocalDate.parse(text);
+            return LocalDate.parse(Address.required(field, text));
         } catch (DateTimeException e) {
-            throw ProblemException.invalid("/freezes", "need a first and a last day, such as 2027-01-06");
+            throw new Mistake(field, Mistake.Kind.NOT_DATE, text);
         }
     }
 

@@ -1,8 +1,6 @@
 package io.hotfleet.console.policy;
 
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.Policy;
 import io.quarkus.qute.TemplateInstance;
@@ -34,7 +32,7 @@ class SchedulesResource {
         this.policies = policies;
     }
 
-    record SchedulesPage(String fleet, SchedulesForm form, Openings openings, boolean saved, Rejection error)
+    record SchedulesPage(String fleet, SchedulesForm form, Openings openings, boolean saved)
             implements TemplateInstance {}
 
     @GET
@@ -45,8 +43,7 @@ class SchedulesResource {
                     fleet,
                     SchedulesForm.of(policy, current.getHeaderString(HttpHeaders.ETAG)),
                     openings(fleet, policy),
-                    saved,
-                    Rejection.NONE);
+                    saved);
         }
     }
 
@@ -56,24 +53,18 @@ class SchedulesResource {
         SchedulesForm form = SchedulesForm.of(new Fields(submitted));
         try (RestResponse<Policy> current = policies.policy(fleet)) {
             Policy before = current.getEntity();
-            return Refusal.orForm(
-                    () -> {
-                        Policy policy = form.appliedTo(before);
-                        if (submitted.containsKey("preview")) {
-                            return Response.ok(
-                                            new SchedulesPage(
-                                                            fleet, form, openings(fleet, policy), false, Rejection.NONE)
-                                                    .render(),
-                                            MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
-                                    .build();
-                        }
-                        PolicyRequest body = PolicyRequest.of(before, policy);
-                        return confirmations.orSave(fleet, submitted, body.preview(), () -> {
-                            body.send(policies, fleet, form.version());
-                            return Address.seeSaved("/fleets/{fleet}/schedules", fleet);
-                        });
-                    },
-                    error -> new SchedulesPage(fleet, form, openings(fleet, before), false, error));
+            Policy policy = form.appliedTo(before);
+            if (submitted.containsKey("preview")) {
+                return Response.ok(
+                                new SchedulesPage(fleet, form, openings(fleet, policy), false).render(),
+                                MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
+                        .build();
+            }
+            PolicyRequest body = PolicyRequest.of(before, policy);
+            return confirmations.orSave(fleet, submitted, body.preview(), () -> {
+                body.send(policies, fleet, form.version());
+                return Address.seeSaved("/fleets/{fleet}/schedules", fleet);
+            });
         }
     }
 

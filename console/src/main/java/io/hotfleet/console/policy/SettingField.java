@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The form field of a setting with a simple type, which the tag `settingFields` shows.
 ///
+/// @param faults the name under which patch-service reports a fault of the setting
 /// @param control `select`, `checkbox`, `lines`, `limit` or `text`
 /// @param optional whether the setting has no default that could be shown
 @NullMarked
 @TemplateData
 public record SettingField(
         String key,
+        String faults,
         Message label,
         String control,
         String text,
@@ -52,7 +54,8 @@ public record SettingField(
                         .map(constant -> new Option(PolicySetting.word(constant), ChangeWords.value(constant)))
                         .toList()
                 : List.of();
-        return new SettingField(setting.key(), setting.label(), control, text, example, optional, options);
+        return new SettingField(
+                setting.key(), setting.field(), setting.label(), control, text, example, optional, options);
     }
 
     /// What [#entered] reads back.

@@ -1,7 +1,8 @@
 package io.hotfleet.console.policy;
 
+import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Mistake;
 import io.hotfleet.domain.fleet.Window;
-import io.hotfleet.rest.ProblemException;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,11 +57,7 @@ record WindowForm(String version, String day, String days, String start, String 
     /// Empty for any time.
     Optional<Window> window() {
         if (!text.isEmpty()) {
-            try {
-                return Optional.of(Window.parse(text).asText());
-            } catch (IllegalArgumentException e) {
-                throw ProblemException.invalid("/schedule", "is not accepted: " + e.getMessage());
-            }
+            return Optional.of(Address.window("/text", text).asText());
         }
         if (day.equals(ANY_TIME)) {
             return Optional.empty();
@@ -80,6 +77,6 @@ record WindowForm(String version, String day, String days, String start, String 
     }
 
     private static int whole(String pointer, String text) {
-        return Fields.whole(pointer, text).orElseThrow(() -> ProblemException.invalid(pointer, "is missing"));
+        return Fields.whole(pointer, text).orElseThrow(() -> new Mistake(pointer, Mistake.Kind.MISSING, ""));
     }
 }

@@ -5,8 +5,6 @@ import io.hotfleet.api.MachineRow;
 import io.hotfleet.console.fleet.Inventory;
 import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.page.Refusal;
-import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.planner.action.PreviewRequest;
@@ -57,15 +55,8 @@ class WindowResource {
 
     record WindowList(String fleet, Page<ClusterView> clusters, boolean saved) implements TemplateInstance {}
 
-    /// @param error why the form was refused, if it was
     record WindowPage(
-            String fleet,
-            String name,
-            WindowForm form,
-            List<String> days,
-            List<String> zones,
-            List<Instant> openings,
-            Rejection error)
+            String fleet, String name, WindowForm form, List<String> days, List<String> zones, List<Instant> openings)
             implements TemplateInstance {}
 
     @GET
@@ -102,8 +93,7 @@ class WindowResource {
                                         cluster.getEntity().window(),
                                         version(cluster),
                                         openings(fleet).policy().zoneId())
-                                .proposing(text),
-                        Rejection.NONE);
+                                .proposing(text));
             }
         }
         try (RestResponse<Window> window = policies.windowOf(fleet, name)) {
@@ -114,8 +104,7 @@ class WindowResource {
                                     window.getEntity(),
                                     version(window),
                                     openings(fleet).policy().zoneId())
-                            .proposing(text),
-                    Rejection.NONE);
+                            .proposing(text));
         }
     }
 
@@ -128,24 +117,18 @@ class WindowResource {
             @PathParam("name") String name,
             MultivaluedMap<String, String> submitted) {
         WindowForm form = WindowForm.of(new Fields(submitted));
-        return Refusal.orForm(
-                () -> {
-                    Optional<Window> entered = form.window();
-                    if (submitted.containsKey("preview")) {
-                        return Response.ok(
-                                        page(fleet, name, form, Rejection.NONE).render(),
-                                        MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
-                                .build();
-                    }
-                    // Only a text can replace every kind of schedule. Invalid fields are sent as they are, so that the
-                    // error names them.
-                    Optional<Window> wanted = entered.map(
-                            window -> openings(fleet).of(form.written()).isEmpty()
-                                    ? window
-                                    : Window.parse(form.written()).asText());
-                    return confirm(fleet, kind, name, wanted, form, submitted);
-                },
-                error -> page(fleet, name, form, error));
+        Optional<Window> entered = form.window();
+        if (submitted.containsKey("preview")) {
+            return Response.ok(page(fleet, name, form).render(), MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
+                    .build();
+        }
+        // Only a text can replace every kind of schedule. Invalid fields are sent as they are, so that the
+        // error names them.
+        Optional<Window> wanted =
+                entered.map(window -> openings(fleet).of(form.written()).isEmpty()
+                        ? window
+                        : Window.parse(form.written()).asText());
+        return confirm(fleet, kind, name, wanted, form, submitted);
     }
 
     private Response confirm(
@@ -174,12 +157,12 @@ class WindowResource {
         }
     }
 
-    private TemplateInstance page(String fleet, String name, WindowForm form, Rejection error) {
+    private TemplateInstance page(String fleet, String name, WindowForm form) {
         List<String> zones = ZoneId.getAvailableZoneIds().stream()
                 .filter(zone -> zone.matches("UTC|(Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific)/.*"))
                 .sorted()
                 .toList();
         return new WindowPage(
-                fleet, name, form, Window.DAYS, zones, openings(fleet).of(form.written()), error);
+                fleet, name, form, Window.DAYS, zones, openings(fleet).of(form.written()));
     }
 }

@@ -43,7 +43,7 @@ public record ActionForm(MultivaluedMap<String, String> fields) {
     }
 
     public @Nullable String text(String name) {
-        return Address.orNull(fields.getFirst(name));
+        return Address.line("/" + name, fields.getFirst(name));
     }
 
     public String required(String name) {

@@ -1,6 +1,5 @@
 package io.hotfleet.console.policy;
 
-import io.hotfleet.console.page.Rejection;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import jakarta.ws.rs.GET;
@@ -20,8 +19,7 @@ public class SampleSchedules {
                         "lab",
                         SchedulesForm.of(policy, "1"),
                         new Openings(policy, Instant.parse("2026-11-01T00:00:00Z")),
-                        false,
-                        Rejection.NONE)
+                        false)
                 .render();
     }
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.windows;
 
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// When two names mean one host: compared without case, without the domain where one of them tells none, and with what
@@ -17,6 +18,8 @@ public final class HostName {
 
     private static final int CHARS_MAX = 255;
     private static final Pattern PATTERN = Pattern.compile(SPELLING);
+
+    private static final Pattern SHARE = Pattern.compile("(?i)[\\\\/]{2}(?:[?]\\\\UNC\\\\)?([^\\\\/]+)(?:[\\\\/].*)?");
 
     private HostName() {}
 
@@ -41,6 +44,13 @@ public final class HostName {
         return host.length() == NETBIOS_CHARS
                 && longer.length() > NETBIOS_CHARS
                 && longer.regionMatches(true, 0, host, 0, NETBIOS_CHARS);
+    }
+
+    /// The server in a path such as `\\fs-01\witness`. Any other text is taken to be the server's name.
+    public static String ofShare(String pathOrName) {
+        Matcher share = SHARE.matcher(pathOrName);
+        String host = share.matches() ? share.group(1) : pathOrName;
+        return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     }
 
     /// Whether both may mean one host.

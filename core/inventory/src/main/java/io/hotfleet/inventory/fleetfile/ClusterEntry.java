@@ -98,7 +98,7 @@ final class ClusterEntry {
 
     private static String witnessHost(Value value) {
         if (value instanceof Value.Scalar scalar && scalar.content() instanceof String text) {
-            String host = QuorumRecord.hostOf(PlainText.composed(text));
+            String host = HostName.ofShare(PlainText.composed(text));
             if (HostName.isValid(host)) {
                 return host;
             }

@@ -23,8 +23,6 @@ public record QuorumRecord(
     public static final String FILE_SHARE = "file-share";
     static final QuorumRecord EMPTY = new QuorumRecord(null, null, null, null);
 
-    private static final Pattern SHARE = Pattern.compile("(?i)[\\\\/]{2}(?:[?]\\\\UNC\\\\)?([^\\\\/]+)(?:[\\\\/].*)?");
-
     private static final Pattern PATH_IN_TEXT = Pattern.compile("(?:\\\\\\\\|(?<!:)//)([^\\\\/\\s]+)");
     private static final Pattern HOST_IN_TEXT = Pattern.compile("(?i)(?:\\b(?:on|auf) |[:(] ?)([\\w.-]+)\\)?$");
 
@@ -49,13 +47,6 @@ public record QuorumRecord(
         return Optional.ofNullable(kind)
                 .map(found -> new QuorumRecord(
                         found, hasHost && found.equals(FILE_SHARE) ? host.group(1) : null, null, null));
-    }
-
-    /// The server in a path such as `\\fs-01\witness`. Any other text is taken to be the server's name.
-    public static String hostOf(String pathOrName) {
-        Matcher share = SHARE.matcher(pathOrName);
-        String host = share.matches() ? share.group(1) : pathOrName;
-        return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     }
 
     public boolean isOnOneOf(Collection<String> machines) {

@@ -83,7 +83,7 @@ public final class ClusterRows {
                 cluster,
                 new QuorumRecord(
                         witness == null && share != null ? QuorumRecord.FILE_SHARE : witness,
-                        share == null ? null : QuorumRecord.hostOf(share),
+                        share == null ? null : HostName.ofShare(share),
                         setting(row, "S2DEnabled"),
                         setting(row, "DynamicQuorum")),
                 null,

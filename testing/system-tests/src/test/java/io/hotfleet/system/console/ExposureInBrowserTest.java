@@ -85,7 +85,7 @@ class ExposureInBrowserTest {
         page.click("summary:has-text('4 machines')");
         page.fill("[name=machine]", "web-9");
         press(page, "Preview");
-        assertThat(page.innerText("div[role=alert]")).contains("web-9");
+        assertThat(page.innerText(".mistake")).contains("web-9");
         page.fill("[name=machine]", "WEB-2");
         press(page, "Install " + CUMULATIVE);
         assertThat(page.innerText("#risks"))

@@ -93,8 +93,8 @@ class GermanInBrowserTest {
         page.selectOption("[name=day]", "saturday");
         page.fill("[name=zone]", "Europe/Atlantis");
         press(page, "Speichern");
-        assertThat(page.innerText("main [role=alert]")).contains("ist ungültig", "Zeitzone");
-        assertThat(page.textContent("main [role=alert] details")).contains("Europe/Atlantis");
+        assertThat(page.innerText("main [role=alert]")).contains("Zeitzone");
+        assertThat(page.innerText(".mistake")).contains("ist ungültig", "Europe/Atlantis");
         assertThat(Visitor.englishOn(page)).isEmpty();
 
         page.navigate(FLEET + "/machines/nirgends");

@@ -123,7 +123,7 @@ class LiveFleetInBrowserTest {
         assertThat(page.request()
                         .post("/fleets/ringed/holds", form("name=Year+end&reason=other"))
                         .status())
-                .isEqualTo(409);
+                .isEqualTo(400);
         assertThat(page.request()
                         .get("/fleets/ringed/machines/" + (pilot.equals("app-1") ? "app-2" : "app-1"))
                         .text())

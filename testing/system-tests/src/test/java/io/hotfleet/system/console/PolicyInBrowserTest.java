@@ -68,7 +68,7 @@ class PolicyInBrowserTest {
 
         // undoing needs a limit
         assertThat(page.innerText("[role=alert]:visible"))
-                .contains("Nothing was saved", "Check this field: Failure limit");
+                .contains("Nothing was saved", "Check this field: Beyond the failure limit");
         assertThat(page.getByLabel("Ring 2: Name").inputValue()).isEqualTo("pilot");
         visitor.complaints().removeIf(complaint -> complaint.contains("400"));
         page.fill("[name=failuresMax]", "0");
@@ -207,7 +207,8 @@ class PolicyInBrowserTest {
             pressAndConfirm(page, "Save");
             pressAndConfirm(other, "Save");
 
-            assertThat(other.innerText("h1")).isEqualTo("Changed by someone else");
+            assertThat(other.innerText(".refusal")).contains("Changed by someone else");
+assertThat(other.inputValue("[name=clusterSoak]")).isEqualTo("30m");
         }
         assertThat(Json.parse(fleet.send(PATCH, "GET", "/policy", ""))
                         .path("clusterSoakMinutes")
@@ -224,7 +225,7 @@ class PolicyInBrowserTest {
         page.getByLabel("Repeats").selectOption("saturday");
         page.getByLabel("Time zone").fill("Europe/Atlantis");
         press(page, "Save");
-        assertThat(page.innerText("[role=alert]:visible")).contains("Europe/Atlantis");
+        assertThat(page.innerText(".mistake")).contains("Europe/Atlantis");
         visitor.complaints().removeIf(complaint -> complaint.contains("400"));
         assertThat(visitor.barriers(page, "window")).isEmpty();
         page.getByLabel("Time zone").fill("Europe/Berlin");

@@ -136,7 +136,7 @@ class ServicesInBrowserTest {
         follow(page, "Change host: log");
         page.fill("[name=newHost]", "log-1");
         press(page, "Preview");
-        assertThat(page.innerText("[role=alert]:visible")).contains("would run on itself");
+        assertThat(page.innerText(".mistake")).contains("would run on itself");
         visitor.complaints().removeIf(complaint -> complaint.contains("status of 400"));
         follow(page, "Cancel");
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.system.console;
 
+import com.microsoft.playwright.options.WaitForSelectorState;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
@@ -170,6 +171,12 @@ public final class Visitor implements AutoCloseable {
     public static void press(Page page, String button) {
         page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button))
                 .click();
+        awaitResponse(page);
+    }
+
+    /// A form is busy until its response is shown, or the page that follows it has arrived.
+    static void awaitResponse(Page page) {
+        page.locator("[data-form][aria-busy]").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
         page.waitForLoadState();
     }
 
