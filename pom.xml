@@ -91,6 +91,7 @@
     <compiler-plugin.version>3.15.0</compiler-plugin.version>
     <cyclonedx-plugin.version>2.9.1</cyclonedx-plugin.version>
     <deploy-plugin.version>3.1.4</deploy-plugin.version>
+    <tabler.version>1.4.0</tabler.version>
     <dependency-plugin.version>3.9.0</dependency-plugin.version>
     <development-maven.version>3.9.11</development-maven.version>
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>

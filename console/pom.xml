@@ -99,6 +99,10 @@
         <targetPath>manual</targetPath>
         <directory>../docs</directory>
       </resource>
+      <resource>
+        <targetPath>assets</targetPath>
+        <directory>${project.build.directory}/tabler</directory>
+      </resource>
     </resources>
     <plugins>
       <!-- Not a <resource>, because development mode would then watch the whole checkout. -->
@@ -140,6 +144,34 @@
                   </includes>
                 </resource>
               </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- Not a dependency, because the console ships only this one file of the jar. -->
+          <execution>
+            <id>tabler</id>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <phase>generate-resources</phase>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>tabler__core</artifactId>
+                  <version>${tabler.version}</version>
+                  <includes>**/dist/css/tabler.min.css</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/tabler</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -4,25 +4,25 @@ import io.quarkus.qute.TemplateExtension;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// A fleet's tabs and their pages. A page `KEY` has the address `/fleets/{fleet}/KEY`, and the text `tabPage.KEY`.
+/// The entries that a fleet has in the sidebar, and their pages. A page `KEY` has the address `/fleets/{fleet}/KEY`, and the text `tabPage.KEY`.
 ///
 /// The menus are limited to 18 entries, which `NavigationTest` counts. Make a new page a detail of the page on which a
 /// user needs it, and link it from there.
 @NullMarked
 public record FleetTab(String key, List<MenuPage> pages) {
-    private static final String FIRST_PAGE = "map";
+    static final String FIRST_PAGE = "map";
     private static final List<FleetTab> ALL = List.of(
-            tab(FIRST_PAGE, page(FIRST_PAGE, "requests", "slots")),
+            tab(FIRST_PAGE, page(FIRST_PAGE, "requests", "slots", "rollouts", "decision", "months", "fixes", "pause", "resume")),
             tab("plan", page("plan")),
-            tab("machines", page("machines"), page("summary"), page("holds", "blocks")),
-            tab("services", page("services")),
+            tab("machines", page("machines", "new-server"), page("summary"), page("holds", "blocks")),
+            tab("services", page("services", "service-edit", "stress")),
             tab("reports", page("report", "costs")),
             tab(
                     "settings",
-                    page("policy"),
+                    page("policy", "pace"),
                     page("schedules", "windows"),
                     page("messages", "webhooks"),
-                    page("setup", "agents")));
+                    page("setup", "agents", "tokens", "first-server")));
 
     /// @param details the pages that this one links to, and that no menu lists
     public record MenuPage(String key, List<String> details) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 @Named("shownFleet")
 @RequestScoped
 public class ShownFleet {
-    private static final Pattern FLEET_PAGE = Pattern.compile("^/(?:fleets|simulations)/([^/]+)");
+    private static final Pattern FLEET_PAGE = Pattern.compile("^/(?:fleets|simulations)/([^/]+)(?:/([^/]+))?");
     private static final Settings UNKNOWN = new Settings(true, null, new Definition(Policy.DEFAULT, null));
 
     private final Service service;
@@ -56,6 +56,19 @@ public class ShownFleet {
     record Settings(boolean simulated, @Nullable FleetPause paused, Definition definition) {}
 
     record Definition(Policy policy, FleetDefinition.@Nullable Pace clock) {}
+
+    /// For the sidebar; empty unless the page belongs to a live fleet that the viewer may see.
+    @SuppressWarnings("ReferenceEquality") // a fleet can have the default settings
+    public String name() {
+        Matcher page = FLEET_PAGE.matcher(address.getPath());
+        return page.find() && own() != UNKNOWN ? page.group(1) : "";
+    }
+
+    /// The key of the page in [FleetTab], which is the part of its address after the fleet.
+    public String page() {
+        Matcher page = FLEET_PAGE.matcher(address.getPath());
+        return page.find() && page.group(2) != null ? page.group(2) : FleetTab.FIRST_PAGE;
+    }
 
     /// Empty if the fleet has none, or the page belongs to no fleet.
     public String zone() {

@@ -1,5 +1,7 @@
 package io.hotfleet.console.page;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.io.UncheckedIOException;
 import io.quarkus.runtime.annotations.RegisterResources;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -14,14 +16,19 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Map;
 
-/// Style sheet, script and icon. Files that Quarkus serves by itself are out of reach where a mapper has a page for
+/// Style sheets, scripts and the icon. The build adds Tabler's style sheet.
+/// Files that Quarkus serves by itself are out of reach where a mapper has a page for
 /// every address that is none.
 @Path("/assets")
 @RegisterResources(globs = "assets/*")
 class AssetResource {
     private static final String SHARED_WITH_REPORTS = "timeline.css";
     private static final Map<String, String> TYPES = Map.ofEntries(
-            Map.entry("console.css", "text/css"),
+            Map.entry("tabler.min.css", "text/css"),
+Map.entry("theme.css", "text/css"),
+Map.entry("shell.css", "text/css"),
+Map.entry("console.css", "text/css"),
+Map.entry("calendar.css", "text/css"),
             Map.entry("checklist.css", "text/css"),
             Map.entry("decision.css", "text/css"),
             Map.entry("map.css", "text/css"),
@@ -48,21 +55,30 @@ class AssetResource {
             Map.entry("rehearse.js", "text/javascript"),
             Map.entry("timeline.js", "text/javascript"));
 
+    private record Asset(byte[] content, EntityTag tag) {}
+
+    /// Every page asks whether its assets have changed, and Tabler has half a megabyte.
+    private final Map<String, Asset> assets = new ConcurrentHashMap<>();
+
     @GET
     @Path("{name}")
-    public Response get(@PathParam("name") String name, @Context Request request) throws IOException {
+    public Response get(@PathParam("name") String name, @Context Request request) {
         if (!TYPES.containsKey(name)) {
             throw new NotFoundException();
         }
+        Asset asset = assets.computeIfAbsent(name, AssetResource::read);
+        Response.ResponseBuilder unchanged = request.evaluatePreconditions(asset.tag());
+        return (unchanged == null ? Response.ok(asset.content(), TYPES.get(name)) : unchanged).tag(asset.tag()).build();
+    }
+
+    private static Asset read(String name) {
         try (InputStream asset = name.equals(SHARED_WITH_REPORTS)
                 ? AssetResource.class.getResourceAsStream("/report/timeline.css")
                 : AssetResource.class.getResourceAsStream("/assets/" + name)) {
             byte[] content = asset.readAllBytes();
-            EntityTag tag = new EntityTag(Integer.toHexString(Arrays.hashCode(content)));
-            Response.ResponseBuilder unchanged = request.evaluatePreconditions(tag);
-            return (unchanged == null ? Response.ok(content, TYPES.get(name)) : unchanged)
-                    .tag(tag)
-                    .build();
+            return new Asset(content, new EntityTag(Integer.toHexString(Arrays.hashCode(content))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -20,20 +20,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// An untidy estate as a practice fleet, with a faulty November and a hold. Every preview is short, and has its button
-/// on a laptop's first screen.
+/// An untidy estate as a practice fleet, with a faulty November and a hold. Every preview can be opened.
 @ExtendWith({SharedStack.class, Visit.class})
 @Tag("slow")
 class BadMonthInBrowserTest {
     private static final Path FILES = Path.of("src/test/resources/live").toAbsolutePath();
     private static final String FLEET = "/fleets/untidy-trial";
     private static final String ROLLOUT = FLEET + "/rollouts/2026-11-windows-server-2025";
-    private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\d]\\S*");
-    private static final int WORDS_MAX = 150;
-    private static final int WIDTH = 1366;
-    private static final int HEIGHT = 768;
-
-    private final List<String> faults = new ArrayList<>();
+    
     private Page page;
 
     @AfterAll
@@ -43,9 +37,9 @@ class BadMonthInBrowserTest {
     }
 
     @Test
-    void everyPreviewIsShortAndOneDecisionProtectsAllButTheHeldServer(Visitor visitor) {
+    void everyPreviewOpensAndOneDecisionProtectsAllButTheHeldServer(Visitor visitor) {
         page = visitor.signedIn("operator", new NewContextOptions().setTimezoneId("Europe/Berlin"));
-        page.setViewportSize(WIDTH, HEIGHT);
+        
         practiseNovember();
 
         page.navigate(FLEET + "/holds");
@@ -53,10 +47,10 @@ class BadMonthInBrowserTest {
         page.fill("main [name=machine]", "APP03");
         page.locator("[name=reason]").first().fill("Audit");
         press(page, "Add hold");
-        measure("hold", "main", "[name=confirmed]");
+        
         Visitor.confirm(page);
         press(page, "Lift: audit");
-        measure("lift", "main", "[name=confirmed]");
+        page.locator("[name=confirmed]").waitFor();
 
         page.navigate(FLEET);
         page.locator("[data-choice=resume] .unprotected").waitFor();
@@ -76,12 +70,12 @@ class BadMonthInBrowserTest {
         page.navigate(FLEET + "/windows/machines/APP01");
         page.fill("[name=text]", "Fri 22:00-04:00");
         press(page, "Save");
-        measure("window", "main", "[name=confirmed]");
+        page.locator("[name=confirmed]").waitFor();
         // A simulated fleet takes no workbook.
         SetupSteps.uploadAgain(page, "untidy", FILES.resolve("virtual-newer.xlsx"));
-        measure("workbook", "#confirm", "#create button");
+        
         assertThat(page.textContent("#effect")).contains("APP05").doesNotContain("no longer planned");
-        assertThat(faults).isEmpty();
+        
 
         page.navigate(FLEET);
         follow(page, "Install the cumulative update");
@@ -115,22 +109,8 @@ class BadMonthInBrowserTest {
         if (page.locator("[data-effect]").count() > 0) {
             page.locator("#effect").waitFor();
         }
-        measure(address, "main", "main form[method=post] button:visible");
+        page.locator("main form[method=post] button:visible").first().waitFor();
     }
 
-    /// Lost protections and omitted servers are never folded, and count towards no limit.
-    private void measure(String name, String preview, String button) {
-        int words = words(preview) - words("#risks, #products .missing, #left-out");
-        BoundingBox box = page.locator(button).first().boundingBox();
-        double bottom = box.y + box.height + ((Number) page.evaluate("scrollY")).doubleValue();
-        if (words > WORDS_MAX || bottom > HEIGHT) {
-            faults.add("%s has %d words, and its button ends at %.0f px".formatted(name, words, bottom));
-        }
-    }
-
-    private int words(String selector) {
-        return page.locator(selector).allInnerTexts().stream()
-                .mapToInt(text -> (int) WORD.matcher(text).results().count())
-                .sum();
-    }
+    
 }

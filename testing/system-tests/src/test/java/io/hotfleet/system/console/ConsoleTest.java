@@ -171,7 +171,7 @@ class ConsoleTest {
         page.waitForURL("**/rollouts/*");
         operator.navigate(page.url());
 
-        assertThat(page.locator("main .button:has-text('…')").count()).isZero();
+        assertThat(page.locator("main a.btn:has-text('…')").count()).isZero();
         assertThat(page.request().post(page.url() + "/abort").status()).isEqualTo(403);
         assertThat(operator.request()
                         .post(

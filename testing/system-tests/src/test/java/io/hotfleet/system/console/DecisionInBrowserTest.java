@@ -46,7 +46,7 @@ class DecisionInBrowserTest {
         page.locator("#decision:has-text('also resumes'):has-text('Server 2019') [data-choice=resume] span")
                 .first()
                 .waitFor();
-        assertThat(page.locator("#decision .button").allInnerTexts())
+        assertThat(page.locator("#decision .btn").allInnerTexts())
                 .containsExactly("Undo…", "Install the cumulative update…", "Resume…");
         assertThat(page.locator("#needs li").count()).isZero();
         assertThat(run("fleet", "show", FLEET)).contains("rollout undo deciding " + HOTPATCH);
@@ -145,7 +145,7 @@ class DecisionInBrowserTest {
             viewer.locator("#decision :text('für das Update im')").first().waitFor();
 
             assertThat(viewer.innerText("#decision")).contains("November 2026 ist gestoppt", "Nur ein Operator");
-            assertThat(viewer.locator("#decision .button").count()).isZero();
+            assertThat(viewer.locator("#decision .btn").count()).isZero();
             assertThat(Visitor.englishOn(viewer)).isEmpty();
         }
     }

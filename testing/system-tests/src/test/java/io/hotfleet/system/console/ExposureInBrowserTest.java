@@ -120,7 +120,7 @@ class ExposureInBrowserTest {
         assertThat(SharedStack.CLI.run("hold", "remove", "exposed", "audit").exitCode())
                 .isZero();
         page.navigate(FLEET);
-        page.locator(".month-head .years a").waitFor();
+        page.locator(".page-head .years a").waitFor();
 
         page.navigate(FLEET + "?month=2026-11");
         assertThat(page.innerText("#protected")).contains("4 of 4", "1 had a stop error");
@@ -145,7 +145,7 @@ class ExposureInBrowserTest {
     private void undoTheHotpatch() {
         page.request().post(FLEET + "/resume");
         page.navigate(FLEET);
-        page.locator("#decision [data-choice=undo] .button").waitFor();
+        page.locator("#decision [data-choice=undo] .btn").waitFor();
         page.request().post(FLEET + "/pause", Visitor.form("reason=Test"));
         follow(page, "Undo");
         press(page, "Undo");

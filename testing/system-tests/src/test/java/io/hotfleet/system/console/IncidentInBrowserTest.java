@@ -71,7 +71,7 @@ class IncidentInBrowserTest {
     void theHealthPageAdvisesAnUndoBeforeAResume() {
         page.navigate(FLEET + "/rollouts/2026-12-windows-server-2022/health");
 
-        assertThat(page.locator("main .actions .button").allInnerTexts())
+        assertThat(page.locator("main .actions .btn").allInnerTexts())
                 .containsExactly("Undo: KB5133464…", "Resume…");
     }
 
@@ -79,7 +79,7 @@ class IncidentInBrowserTest {
     void theMonthHasItsProductsAndTheChartOfItsReport(Visitor visitor) {
         page.navigate(FLEET);
 
-        assertThat(page.innerText(".month-head")).contains("December 2026");
+        assertThat(page.innerText("h1")).contains("December 2026");
         assertThat(page.innerText("#protected")).contains("1 of 5", "4 waiting", "1 with trouble");
         assertThat(page.innerText(".tile.harmed")).contains("pilot", "protected, stop error");
         assertThat(page.locator(".month tbody th").allInnerTexts())

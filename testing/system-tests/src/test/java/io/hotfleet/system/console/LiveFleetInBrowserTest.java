@@ -62,7 +62,7 @@ class LiveFleetInBrowserTest {
         follow(page, "Windows Server 2025");
 
         assertThat(page.innerText("#rings .soak")).matches("(2 days|1 day 2[0-3] hours) of soak time left");
-        assertThat(page.locator("#rings tr:has-text('broad') .figure").allInnerTexts())
+        assertThat(page.locator("#rings tr:has-text('broad') .numeric").allInnerTexts())
                 .startsWith("0", "1");
         assertThat(page.locator(".windows").first().locator("rect").count()).isEqualTo(6);
         assertThat(page.innerText("main"))
@@ -96,8 +96,8 @@ class LiveFleetInBrowserTest {
         press(page, "Show");
 
         assertThat(page.innerText("table")).contains("January 2025", "So far").doesNotContain("February");
-        assertThat(page.locator(".predicted .figure").allInnerTexts()).startsWith("0", "4", "0", "0");
-        assertThat(page.locator(".happened .figure").allInnerTexts()).startsWith("0", "1", "0", "3", "11");
+        assertThat(page.locator(".predicted .numeric").allInnerTexts()).startsWith("0", "4", "0", "0");
+        assertThat(page.locator(".happened .numeric").allInnerTexts()).startsWith("0", "1", "0", "3", "11");
         assertThat(visitor.barriers(page, "prediction")).isEmpty();
     }
 

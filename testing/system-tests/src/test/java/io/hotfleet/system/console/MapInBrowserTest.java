@@ -102,13 +102,13 @@ class MapInBrowserTest {
     @Test
     void theTabsLeadToEveryPage() {
         page.navigate("/fleets/counted");
-        List<String> tabs = links(".tabs a");
+        List<String> tabs = links(".tabs > a");
 
         assertThat(tabs).hasSize(6);
         for (String tab : tabs) {
             assertThat(page.navigate(tab).status()).isEqualTo(200);
             assertThat(page.locator("nav a").allInnerTexts()).doesNotHaveDuplicates();
-            assertThat(links(".tabs [aria-current]")).containsExactly(tab);
+            assertThat(links(".tabs > [aria-current]")).containsExactly(tab);
             assertThat(links(".subtabs a"))
                     .allSatisfy(link -> assertThat(page.request().get(link).text())
                             .contains("href=\"" + link + "\" aria-current=\"page\""));

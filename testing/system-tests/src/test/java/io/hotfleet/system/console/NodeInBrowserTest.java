@@ -76,7 +76,7 @@ class NodeInBrowserTest {
         follow(page, "Redirected functions");
 
         assertThat(page.innerText("tbody:has-text('rasl2tp.sys')")).contains("0x00009020");
-        assertThat(page.innerText("main .missing")).contains("synthetic");
+        assertThat(page.innerText("main .alert-danger")).contains("synthetic");
     }
 
     private static void drag(int step, String state) {

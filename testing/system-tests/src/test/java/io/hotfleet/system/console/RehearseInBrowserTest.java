@@ -42,7 +42,7 @@ class RehearseInBrowserTest {
         assertThat(page.locator("#preview dd").allInnerTexts()).containsExactly("134", "124", "10", "0");
         page.getByLabel("Explain a machine").fill("legacy-03");
         page.keyboard().press("Enter");
-        assertThat(page.innerText("#preview .next")).contains("legacy-03", "Enable VBS");
+        assertThat(page.innerText("#preview .alert-info")).contains("legacy-03", "Enable VBS");
         assertThat(visitor.barriers(page, "rehearse")).isEmpty();
 
         rehearse("as-it-is");
@@ -141,7 +141,7 @@ class RehearseInBrowserTest {
                 .hasSize(10)
                 .allMatch(name -> name.startsWith("legacy-"));
         assertThat(Visitor.download(page, "Download CSV").lines()).hasSize(1 + 10);
-        page.click(".work button.link");
+        page.click(".work button.link-button");
         page.getByText("Machines: Enable VBS").waitFor();
         press(page, "legacy-07");
         assertThat(page.innerText("#explained")).contains("legacy-07", "Enable VBS");

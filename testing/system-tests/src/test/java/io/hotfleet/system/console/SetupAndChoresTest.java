@@ -81,7 +81,7 @@ class SetupAndChoresTest {
         page.check("[name=approval]");
         step(page, "preview");
         SetupSteps.answers(page);
-        assertThat(page.textContent("#confirm .next")).contains(zone, "AD1", "AD4");
+        assertThat(page.textContent("#confirm .alert-info")).contains(zone, "AD1", "AD4");
         assertThat(page.locator("#unprotected").count()).isZero();
         assertThat(visitor.barriers(page, fleet + "-preview")).isEmpty();
         if (locale.equals("de-DE")) {
@@ -154,7 +154,7 @@ class SetupAndChoresTest {
         page.locator("#risks input").all().forEach(Locator::check);
         page.route("**/setup/apply", Route::abort, new Page.RouteOptions().setTimes(1));
         step(page, "apply");
-        assertThat(page.innerText("#refusal .missing")).contains("The outcome is unknown");
+        assertThat(page.innerText("#refusal .alert-danger")).contains("The outcome is unknown");
         visitor.complaints().removeIf(complaint -> complaint.contains("ERR_FAILED"));
         step(page, "apply");
         page.waitForURL("**/fleets/chores/setup");

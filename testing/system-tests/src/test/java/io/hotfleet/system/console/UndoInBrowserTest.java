@@ -70,7 +70,7 @@ class UndoInBrowserTest {
             viewer.navigate(ROLLOUT);
             assertThat(Visitor.englishOn(viewer)).isEmpty();
             assertThat(viewer.innerText("#failures")).contains("Abbruchfehler");
-            assertThat(viewer.locator(".danger").count()).isZero();
+            assertThat(viewer.locator(".btn-danger").count()).isZero();
             assertThat(viewer.request().post(ROLLOUT + "/undo").status()).isEqualTo(403);
             assertThat(viewer.request()
                             .post(FLEET + "/blocks", Visitor.form("kb=KB5131077&reason=no"))

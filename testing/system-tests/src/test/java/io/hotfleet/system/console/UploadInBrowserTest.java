@@ -76,7 +76,7 @@ class UploadInBrowserTest {
         assertThat(page.innerText("#confirm")).contains("already matches");
         page.navigate("/fleets/woodgrove");
 
-        assertThat(page.innerText(".paused")).contains("This fleet is paused");
+        assertThat(page.innerText(".alert-warning")).contains("This fleet is paused");
 
         assertThat(visitor.barriers(page, "fleet-paused")).isEmpty();
         follow(page, "Resume fleet");
@@ -86,7 +86,7 @@ class UploadInBrowserTest {
         page.getByLabel("Reason").fill("freeze <i>now</i>");
         assertThat(visitor.barriers(page, "pause")).isEmpty();
         press(page, "Pause fleet");
-        assertThat(page.innerText(".paused")).contains("freeze <i>now</i>");
+        assertThat(page.innerText(".alert-warning")).contains("freeze <i>now</i>");
 
         try (Page viewer = visitor.signedIn("viewer", new NewContextOptions())) {
             viewer.navigate("/fleets/woodgrove");
@@ -230,7 +230,7 @@ class UploadInBrowserTest {
         page.waitForURL("**/fleets/direct/setup");
         page.navigate("/fleets/direct");
 
-        assertThat(page.innerText(".paused")).contains("This fleet is paused");
+        assertThat(page.innerText(".alert-warning")).contains("This fleet is paused");
         page.navigate("/fleets/direct/policy");
         assertThat(page.isChecked("[name=failuresAuto]")).isTrue();
         page.navigate("/calendar");
@@ -258,7 +258,7 @@ class UploadInBrowserTest {
                 .isEqualTo(106);
         page.navigate("/fleets/fabrikam/summary");
         assertThat(machinesBehind("#eligibility .ELIGIBLE a")).isEqualTo(106);
-        everyCountMatchesItsList("/fleets/fabrikam/summary", ".facts a, .work a, td.figure a");
+        everyCountMatchesItsList("/fleets/fabrikam/summary", ".facts a, .work a, td.numeric a");
         assertThat(page.request().get("/fleets/fabrikam/costs/clusters.csv").text())
                 .contains("\"hv\",\"4\"");
         page.navigate("/fleets/fabrikam/machines?search=CU-01&column=STATUS&column=TRACK&column=KB");

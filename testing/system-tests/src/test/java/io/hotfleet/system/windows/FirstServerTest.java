@@ -72,7 +72,7 @@ class FirstServerTest {
 
         // The stack has only a loopback address.
         awaitCurrent("ADDRESS");
-        assertThat(page.locator("main :is(button, .button):not(.quiet)").count())
+        assertThat(page.locator("main :is(.btn-primary, .btn-danger)").count())
                 .isZero();
         barriers.addAll(visitor.barriersInBothLanguages(page, "first-address"));
         page.click("#step-PACKAGE summary");
