@@ -3,13 +3,13 @@ package io.hotfleet.console.chore;
 import static io.hotfleet.console.chore.ServiceChanges.optional;
 import static io.hotfleet.console.chore.ServiceChanges.required;
 
-import io.hotfleet.domain.Names;
 import io.hotfleet.api.GroupView;
 import io.hotfleet.api.MachineRow;
 import io.hotfleet.console.fleet.FleetServices;
 import io.hotfleet.console.fleet.Inventory;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.Mistake;
+import io.hotfleet.domain.Names;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.planner.action.PreviewRequest;
@@ -97,9 +97,9 @@ class GroupResource {
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response save(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         GroupForm form = GroupForm.of(submitted);
-if (!Names.isValid(required(submitted, "group"))) {
-throw new Mistake("/group", Mistake.Kind.NOT_ONE_LINE, form.group());
-}
+        if (!Names.isValid(required(submitted, "group"))) {
+            throw new Mistake("/group", Mistake.Kind.NOT_ONE_LINE, form.group());
+        }
         boolean isAdded = submitted.containsKey("added");
         Optional<GroupView> namesake = find(fleet, form.group());
         GroupView stored = isAdded ? null : namesake.orElse(null);

@@ -178,9 +178,9 @@ class NewServerResource {
     private static Window window(Server form, Policy policy) {
         Window window = Address.window("/window", form.window);
         if (window.name() != null && policy.scheduleName(window.name()).isEmpty()) {
-throw new Mistake("/window", Mistake.Kind.NOT_SCHEDULE, window.name());
-}
-if (window.name() == null && window.zone() == null && policy.zone() == null) {
+            throw new Mistake("/window", Mistake.Kind.NOT_SCHEDULE, window.name());
+        }
+        if (window.name() == null && window.zone() == null && policy.zone() == null) {
             throw ProblemException.invalid(
                     "/window", "needs a time zone such as Europe/Berlin at its end, because the fleet has none");
         }

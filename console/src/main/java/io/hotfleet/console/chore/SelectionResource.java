@@ -109,6 +109,4 @@ class SelectionResource {
                 .mapToObj(policy::ringName)
                 .toList();
     }
-
-    
 }

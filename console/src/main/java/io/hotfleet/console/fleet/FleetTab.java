@@ -4,7 +4,8 @@ import io.quarkus.qute.TemplateExtension;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// The entries that a fleet has in the sidebar, and their pages. A page `KEY` has the address `/fleets/{fleet}/KEY`, and the text `tabPage.KEY`.
+/// The entries that a fleet has in the sidebar, and their pages. A page `KEY` has the address `/fleets/{fleet}/KEY`,
+/// and the text `tabPage.KEY`.
 ///
 /// The menus are limited to 18 entries, which `NavigationTest` counts. Make a new page a detail of the page on which a
 /// user needs it, and link it from there.
@@ -12,7 +13,18 @@ import org.jspecify.annotations.NullMarked;
 public record FleetTab(String key, List<MenuPage> pages) {
     static final String FIRST_PAGE = "map";
     private static final List<FleetTab> ALL = List.of(
-            tab(FIRST_PAGE, page(FIRST_PAGE, "requests", "slots", "rollouts", "decision", "months", "fixes", "pause", "resume")),
+            tab(
+                    FIRST_PAGE,
+                    page(
+                            FIRST_PAGE,
+                            "requests",
+                            "slots",
+                            "rollouts",
+                            "decision",
+                            "months",
+                            "fixes",
+                            "pause",
+                            "resume")),
             tab("plan", page("plan")),
             tab("machines", page("machines", "new-server"), page("summary"), page("holds", "blocks")),
             tab("services", page("services", "service-edit", "stress")),

@@ -30,6 +30,7 @@ import java.time.YearMonth;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -66,6 +67,7 @@ class PlanResource {
     }
 
     /// @param requested the plan before it was extended to the coming release, which gives held machines a night
+    /// @param rows the entries of each machine
     /// @param states by machine
     /// @param next the position of the next page's first row
     record Schedule(
@@ -76,7 +78,7 @@ class PlanResource {
             List<PatchNight> nights,
             String night,
             String search,
-            List<UpdatePlan.Entry> rows,
+            List<List<UpdatePlan.Entry>> rows,
             Map<String, ServerStatus> states,
             @Nullable String next)
             implements TemplateInstance {}
@@ -95,14 +97,17 @@ class PlanResource {
                 && hasNoNightBefore(requested, coming);
         UpdatePlan plan = extend ? service.plan(fleet, coming.toString()).received() : requested;
         String wanted = search.strip().toLowerCase(Locale.ROOT);
-        // Held machines need attention, so they come first.
-        List<UpdatePlan.Entry> rows = plan.machines().stream()
+
+        Map<String, List<UpdatePlan.Entry>> byMachine = plan.machines().stream()
                 .filter(entry -> entry.name().toLowerCase(Locale.ROOT).contains(wanted)
                         || wanted.equalsIgnoreCase(entry.cluster()))
                 .filter(entry -> night.isEmpty()
                         || (entry.start() != null
                                 && night.equals(entry.evening().toString())))
-                .sorted(Comparator.comparing(entry -> entry.held() == null))
+                .collect(Collectors.groupingBy(UpdatePlan.Entry::name, LinkedHashMap::new, Collectors.toList()));
+        // Held machines need attention, so they come first.
+        List<List<UpdatePlan.Entry>> rows = byMachine.values().stream()
+                .sorted(Comparator.comparing(own -> own.stream().allMatch(entry -> entry.held() == null)))
                 .toList();
         int from = Math.clamp(after, 0, rows.size());
         int to = Math.min(rows.size(), from + ROWS_MAX);

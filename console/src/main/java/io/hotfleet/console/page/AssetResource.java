@@ -1,7 +1,5 @@
 package io.hotfleet.console.page;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.io.UncheckedIOException;
 import io.quarkus.runtime.annotations.RegisterResources;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -13,8 +11,10 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Style sheets, scripts and the icon. The build adds Tabler's style sheet.
 /// Files that Quarkus serves by itself are out of reach where a mapper has a page for
@@ -25,10 +25,12 @@ class AssetResource {
     private static final String SHARED_WITH_REPORTS = "timeline.css";
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("tabler.min.css", "text/css"),
-Map.entry("theme.css", "text/css"),
-Map.entry("shell.css", "text/css"),
-Map.entry("console.css", "text/css"),
-Map.entry("calendar.css", "text/css"),
+            Map.entry("theme.css", "text/css"),
+            Map.entry("shell.css", "text/css"),
+            Map.entry("console.css", "text/css"),
+            Map.entry("calendar.css", "text/css"),
+            Map.entry("machine.css", "text/css"),
+            Map.entry("schedules.css", "text/css"),
             Map.entry("checklist.css", "text/css"),
             Map.entry("decision.css", "text/css"),
             Map.entry("map.css", "text/css"),
@@ -68,7 +70,9 @@ Map.entry("calendar.css", "text/css"),
         }
         Asset asset = assets.computeIfAbsent(name, AssetResource::read);
         Response.ResponseBuilder unchanged = request.evaluatePreconditions(asset.tag());
-        return (unchanged == null ? Response.ok(asset.content(), TYPES.get(name)) : unchanged).tag(asset.tag()).build();
+        return (unchanged == null ? Response.ok(asset.content(), TYPES.get(name)) : unchanged)
+                .tag(asset.tag())
+                .build();
     }
 
     private static Asset read(String name) {

@@ -29,6 +29,7 @@ final class Texts {
         texts.putAll(SharedTexts.with(Texts.class, "texts-services", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts-first-server", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts-month", locale));
+        texts.putAll(SharedTexts.with(Texts.class, "texts-audit", locale));
         texts.putAll(SharedTexts.with(Texts.class, "texts", locale));
         return texts;
     }

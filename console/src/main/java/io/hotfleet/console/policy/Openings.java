@@ -6,10 +6,18 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
 
-/// The next three openings of the schedules that a form shows.
+/// When the schedules that a form shows are open, and when the fleet is frozen.
 ///
 /// @param now on the fleet's clock
 record Openings(Policy policy, Instant now) {
+    public WeekGrid week() {
+        return WeekGrid.of(policy);
+    }
+
+    public FreezeCalendar calendar() {
+        return FreezeCalendar.of(policy, now);
+    }
+
     /// None for a text that is empty or invalid; the form reports that itself.
     public List<Instant> of(String text) {
         try {

@@ -71,6 +71,8 @@ class TextsTest {
                 "texts_de.properties",
                 "texts-first-server.properties",
                 "texts-first-server_de.properties",
+                "texts-audit.properties",
+                "texts-audit_de.properties",
                 "texts-month.properties",
                 "texts-month_de.properties",
                 "texts-warnings.properties",

@@ -44,13 +44,17 @@ class AdministrationTest {
         assertThat(secret).startsWith("hfo_");
         assertThat(page.content()).contains("rack-7").doesNotContain(secret, "revocation");
         assertThat(visitor.barriers(page, "tokens")).isEmpty();
-        page.navigate("/administration/audit/licensing-service?fleet=onboarded");
+        page.navigate("/administration/audit?fleet=onboarded");
         press(page, "Verify the chain");
         assertThat(page.content())
-                .contains("The chain is intact", "DELETE /api/v1/fleets/onboarded/onboarding-tokens")
+                .contains(
+                        "The chain is intact",
+                        "Revoked the onboarding token",
+                        "Saved machines",
+                        "DELETE /api/v1/fleets/onboarded/onboarding-tokens")
                 .doesNotContain(secret);
         assertThat(visitor.barriers(page, "audit")).isEmpty();
-        assertThat(Visitor.download(page, "Download CSV"))
+        assertThat(Visitor.download(page, "Download CSV: Licences"))
                 .contains("DELETE /api/v1/fleets/onboarded/onboarding-tokens");
         assertThat(page.request().get("/downloads/fleets/onboarded/tokens.csv").text())
                 .contains("rack-7")

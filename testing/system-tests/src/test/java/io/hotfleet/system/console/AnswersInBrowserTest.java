@@ -5,11 +5,9 @@ import static io.hotfleet.system.console.Visitor.press;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.stream.Stream;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.BoundingBox;
 import io.hotfleet.system.access.Api;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.SharedStack;
@@ -24,6 +22,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,9 +37,8 @@ class AnswersInBrowserTest {
 
     private static final Path WORKBOOK =
             Path.of("src/test/resources/live/untidy.xlsx").toAbsolutePath();
-    
+
     private static final int HEIGHT = 768;
-    
 
     private final Api api = new Api(SharedStack.url("patch-service"), SharedStack.token(SharedStack.CLI), null);
     private Page page;

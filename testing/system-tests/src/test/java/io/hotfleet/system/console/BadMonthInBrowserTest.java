@@ -7,13 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.BoundingBox;
 import io.hotfleet.system.stack.SharedStack;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +24,7 @@ class BadMonthInBrowserTest {
     private static final Path FILES = Path.of("src/test/resources/live").toAbsolutePath();
     private static final String FLEET = "/fleets/untidy-trial";
     private static final String ROLLOUT = FLEET + "/rollouts/2026-11-windows-server-2025";
-    
+
     private Page page;
 
     @AfterAll
@@ -39,7 +36,7 @@ class BadMonthInBrowserTest {
     @Test
     void everyPreviewOpensAndOneDecisionProtectsAllButTheHeldServer(Visitor visitor) {
         page = visitor.signedIn("operator", new NewContextOptions().setTimezoneId("Europe/Berlin"));
-        
+
         practiseNovember();
 
         page.navigate(FLEET + "/holds");
@@ -47,7 +44,7 @@ class BadMonthInBrowserTest {
         page.fill("main [name=machine]", "APP03");
         page.locator("[name=reason]").first().fill("Audit");
         press(page, "Add hold");
-        
+
         Visitor.confirm(page);
         press(page, "Lift: audit");
         page.locator("[name=confirmed]").waitFor();
@@ -73,9 +70,8 @@ class BadMonthInBrowserTest {
         page.locator("[name=confirmed]").waitFor();
         // A simulated fleet takes no workbook.
         SetupSteps.uploadAgain(page, "untidy", FILES.resolve("virtual-newer.xlsx"));
-        
+
         assertThat(page.textContent("#effect")).contains("APP05").doesNotContain("no longer planned");
-        
 
         page.navigate(FLEET);
         follow(page, "Install the cumulative update");
@@ -111,6 +107,4 @@ class BadMonthInBrowserTest {
         }
         page.locator("main form[method=post] button:visible").first().waitFor();
     }
-
-    
 }

@@ -185,7 +185,7 @@ class ConsoleTest {
             operator.getByText(step.split(" ")[0] + "…").click();
             operator.getByLabel("Reason").fill("CHG-17 <b>" + step.split(" ")[0]);
             operator.locator("main button").click();
-Visitor.awaitResponse(operator);
+            Visitor.awaitResponse(operator);
             page.locator("h1 " + step.split(" ")[1]).waitFor();
         }
         assertThat(page.locator(".log .state").allInnerTexts()).containsSubsequence("aborted", "paused");

@@ -17,7 +17,8 @@ final class FormWalk {
         form => [...form.elements]
           .filter(field => field.matches('textarea, input:not([type=hidden], [type=checkbox], [type=radio], [readonly])'))
           .map(field => field.name.replace(/\\d+/, ''))""";
-    private static final String VALUES = "form => [...form.elements].filter(field => field.name).map(field => field.value + field.checked)";
+    private static final String VALUES =
+            "form => [...form.elements].filter(field => field.name).map(field => field.value + field.checked)";
 
     private final String name;
     private final String address;
@@ -62,7 +63,9 @@ final class FormWalk {
         assertThat((List<?>) form(page).evaluate(TYPED_FIELDS))
                 .map(String::valueOf)
                 .as("the fields of %s", name)
-                .isSubsetOf(fields.stream().map(field -> field.name().replaceFirst("\\d+", "")).toList());
+                .isSubsetOf(fields.stream()
+                        .map(field -> field.name().replaceFirst("\\d+", ""))
+                        .toList());
         fill(page, 1);
         SoftAssertions.assertSoftly(softly -> fields.forEach(
                 field -> field.mistakes().forEach(mistake -> makeMistake(page, field, mistake, softly))));
@@ -74,7 +77,10 @@ final class FormWalk {
         save(page, 2);
         assertThat(postsDuring(page, page::goBack)).as("what Back sends").isEmpty();
         page.locator("main h1").waitFor();
-        assertThat(page.locator("[aria-busy], .trouble:not(:has-text('Page not found'))").count()).as("Back from %s", name).isZero();
+        assertThat(page.locator("[aria-busy], .trouble:not(:has-text('Page not found'))")
+                        .count())
+                .as("Back from %s", name)
+                .isZero();
     }
 
     private void open(Page page, int save) {
@@ -84,14 +90,19 @@ final class FormWalk {
 
     private void fill(Page page, int save) {
         page.locator("main details").evaluateAll("all => all.forEach(one => one.open = true)");
-        fields.stream().filter(field -> field.valid() != null).forEach(field -> enter(page, field, numbered(field.valid(), save)));
+        fields.stream()
+                .filter(field -> field.valid() != null)
+                .forEach(field -> enter(page, field, numbered(field.valid(), save)));
     }
 
     private void enter(Page page, Field field, String value) {
         Locator control = control(page, field);
         switch ((String) control.evaluate("field => field.type")) {
             case "select-one" -> control.selectOption(value);
-            case "radio" -> form(page).locator("[name=%s][value=%s]".formatted(field.name(), value)).check();
+            case "radio" ->
+                form(page)
+                        .locator("[name=%s][value=%s]".formatted(field.name(), value))
+                        .check();
             case "file" -> control.setInputFiles(Path.of(value));
             default -> control.fill(value);
         }
@@ -109,8 +120,11 @@ final class FormWalk {
         }
         String what = "%s with %s='%s'".formatted(name, field.name(), mistake);
         assertThat(form(page).count()).as("%s stays", what).isOne();
-        softly.assertThat(form(page).locator("label:has(.mistake) [aria-invalid]").all())
-                .as("%s, refused with %s", what, page.locator(".refusal, .mistake").allTextContents())
+        softly.assertThat(
+                        form(page).locator("label:has(.mistake) [aria-invalid]").all())
+                .as(
+                        "%s, refused with %s",
+                        what, page.locator(".refusal, .mistake").allTextContents())
                 .map(marked -> marked.getAttribute("name"))
                 .containsExactly(field.name());
         softly.assertThat(form(page).evaluate(VALUES)).as(what).isEqualTo(typed);
@@ -124,12 +138,15 @@ final class FormWalk {
         if (isPreview(page)) {
             for (Runnable leave : List.<Runnable>of(() -> page.click("[data-back]"), page::goBack)) {
                 leave.run();
-                assertThat(form(page).evaluate(VALUES)).as("%s after its preview", name).isEqualTo(typed);
+                assertThat(form(page).evaluate(VALUES))
+                        .as("%s after its preview", name)
+                        .isEqualTo(typed);
                 doubleClick(page, button(page, save));
             }
             doubleClick(page, confirm(page));
         }
-        assertThat(page.locator(".refusal, .mistake, .trouble, [name=confirmed]").allTextContents())
+        assertThat(page.locator(".refusal, .mistake, .trouble, [name=confirmed]")
+                        .allTextContents())
                 .as("save %d of %s", save, name)
                 .isEmpty();
     }

@@ -71,8 +71,7 @@ class IncidentInBrowserTest {
     void theHealthPageAdvisesAnUndoBeforeAResume() {
         page.navigate(FLEET + "/rollouts/2026-12-windows-server-2022/health");
 
-        assertThat(page.locator("main .actions .btn").allInnerTexts())
-                .containsExactly("Undo: KB5133464…", "Resume…");
+        assertThat(page.locator("main .actions .btn").allInnerTexts()).containsExactly("Undo: KB5133464…", "Resume…");
     }
 
     @Test
@@ -98,11 +97,11 @@ class IncidentInBrowserTest {
         assertThat(page.innerText("tr:has-text('app-1')")).contains("22:00-04:00", "from its ring");
 
         follow(page, "pilot");
-        page.locator(".identity time").waitFor();
+        assertThat(page.innerText("#next-update time")).contains("Jan 2027");
 
         assertThat(page.innerText("h1")).isEqualTo("pilot protected stop error");
         assertThat(page.innerText(".identity"))
-                .containsSubsequence("Windows Server 2022", "dns", "Test", "18:00-23:30", "its own", "Jan 2027");
+                .containsSubsequence("Windows Server 2022", "dns", "Test", "18:00-23:30", "its own");
         assertThat(visitor.barriersInBothLanguages(page, "server")).isEmpty();
     }
 

@@ -121,7 +121,7 @@ class MessagesAndAgentsTest {
     }
 
     private static void showProblem(Page page, String title) {
-        page.click("#needs li:has(summary:has-text('%s')) > .show".formatted(title));
+        page.click("#needs li:has(summary:has-text('%s')) > .to-problem".formatted(title));
         page.waitForLoadState();
     }
 }

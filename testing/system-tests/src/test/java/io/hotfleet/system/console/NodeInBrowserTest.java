@@ -26,14 +26,14 @@ class NodeInBrowserTest {
     @Test
     void aNodeIsDraggedThroughAHotpatchAndTheBaselineThatFoldsItAway(Visitor visitor) {
         page.navigate("/simulations/example/nodes/web-2?step=0&image=rasl2tp.sys");
-        assertThat(page.locator(".map").textContent())
+        assertThat(page.locator(".memory-map").textContent())
                 .contains("runs the original code")
                 .doesNotContain("patch code");
 
         drag(5, "KB5064010: hooking");
-        assertThat(page.locator(".map").textContent()).contains("runs the original code", "patch code");
+        assertThat(page.locator(".memory-map").textContent()).contains("runs the original code", "patch code");
         drag(7, "KB5064010: retiring");
-        assertThat(page.locator(".map").textContent())
+        assertThat(page.locator(".memory-map").textContent())
                 .contains("0xfffff8009ba19020 jmp", "Slot 0 = 0xfffff8009ba39000");
         assertThat(page.locator(".jump.diverted").count()).isEqualTo(3);
         assertThat(page.locator("#retained").innerText()).contains("svchost-local");
@@ -41,7 +41,7 @@ class NodeInBrowserTest {
         assertThat(page.locator("#hooks").innerText()).isEqualTo("11");
         assertThat(visitor.barriers(page, "node")).isEmpty();
         drag(9, "KB5064010: restarting");
-        assertThat(page.locator(".map").count()).isZero();
+        assertThat(page.locator(".memory-map").count()).isZero();
 
         page.locator("#step").press("End");
         await("KB5066835: active");

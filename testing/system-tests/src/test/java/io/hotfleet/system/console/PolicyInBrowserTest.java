@@ -208,7 +208,7 @@ class PolicyInBrowserTest {
             pressAndConfirm(other, "Save");
 
             assertThat(other.innerText(".refusal")).contains("Changed by someone else");
-assertThat(other.inputValue("[name=clusterSoak]")).isEqualTo("30m");
+            assertThat(other.inputValue("[name=clusterSoak]")).isEqualTo("30m");
         }
         assertThat(Json.parse(fleet.send(PATCH, "GET", "/policy", ""))
                         .path("clusterSoakMinutes")

@@ -60,9 +60,7 @@ class ReachablePagesTest {
     private static final List<String> OF_OPERATORS = List.of(FLEET + "/blocks", FLEET + "/tokens");
     private static final List<String> OF_ADMINISTRATORS = List.of(
             "/administration",
-            "/administration/audit/licensing-service",
-            "/administration/audit/node-simulator",
-            "/administration/audit/patch-service",
+            "/administration/audit",
             "/administration/settings/console",
             "/administration/settings/licensing-service",
             "/administration/settings/node-simulator",

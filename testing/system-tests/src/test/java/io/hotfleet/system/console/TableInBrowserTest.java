@@ -37,7 +37,9 @@ class TableInBrowserTest {
         Page page = visitor.signedIn("operator", new NewContextOptions().setTimezoneId("Europe/Berlin"));
         SetupSteps.upload(page, "virtual", FILES.resolve("virtual.xlsx"));
 
-        assertThat(page.locator("#setup .alert-danger").count()).as("red errors").isZero();
+        assertThat(page.locator("#setup .alert-danger").count())
+                .as("red errors")
+                .isZero();
         assertThat(meaning(page, "VM host").inputValue()).isEqualTo("runsOn=VM host");
         assertThat(meaning(page, "Cluster").inputValue()).isEqualTo("cluster=Cluster");
         assertThat(page.locator(".columns-to-check button").allInnerTexts())
@@ -92,7 +94,9 @@ class TableInBrowserTest {
                 """;
         Page page = visitor.signedIn("operator", new NewContextOptions().setLocale("de-DE"));
         SetupSteps.upload(page, "tasten", Files.writeString(folder.resolve("server.csv"), rows));
-        assertThat(page.locator("#setup .alert-danger").count()).as("red errors").isZero();
+        assertThat(page.locator("#setup .alert-danger").count())
+                .as("red errors")
+                .isZero();
         assertThat(page.innerText(".sheet tbody tr")).contains("srv02");
         assertThat(page.innerText(".sheet")).contains("<b>blau</b>");
         assertThat(Visitor.englishOn(page)).isEmpty();

@@ -1,6 +1,5 @@
 package io.hotfleet.system.console;
 
-import com.microsoft.playwright.options.WaitForSelectorState;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
@@ -10,6 +9,7 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.RequestOptions;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import io.hotfleet.access.Role;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.access.SignInLink;
@@ -176,7 +176,8 @@ public final class Visitor implements AutoCloseable {
 
     /// A form is busy until its response is shown, or the page that follows it has arrived.
     static void awaitResponse(Page page) {
-        page.locator("[data-form][aria-busy]").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+        page.locator("[data-form][aria-busy]")
+                .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
         page.waitForLoadState();
     }
 

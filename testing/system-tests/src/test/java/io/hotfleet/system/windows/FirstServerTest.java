@@ -72,8 +72,7 @@ class FirstServerTest {
 
         // The stack has only a loopback address.
         awaitCurrent("ADDRESS");
-        assertThat(page.locator("main :is(.btn-primary, .btn-danger)").count())
-                .isZero();
+        assertThat(page.locator("main :is(.btn-primary, .btn-danger)").count()).isZero();
         barriers.addAll(visitor.barriersInBothLanguages(page, "first-address"));
         page.click("#step-PACKAGE summary");
         Path zip = page.waitForDownload(() -> press(page, "Download agent package"))
