@@ -176,9 +176,9 @@ public final class ChangeTrial {
         MonthProtection protectedBefore = MonthProtection.atStart(unchanged);
         MonthProtection protectedAfter = MonthProtection.atStart(changed);
         UpdatePlan without = change instanceof FleetChange.ResumeFleet
-                ? RunAhead.planWithPause(unchanged, scope, outOfTime)
-                : RunAhead.plan(unchanged, scope, outOfTime);
-        UpdatePlan with = RunAhead.plan(changed, scope, outOfTime);
+                ? RunAhead.scheduleWithPause(unchanged, scope, outOfTime)
+                : RunAhead.schedule(unchanged, scope, outOfTime);
+        UpdatePlan with = RunAhead.schedule(changed, scope, outOfTime);
         if (outOfTime.getAsBoolean()) {
             return risksOnly();
         }

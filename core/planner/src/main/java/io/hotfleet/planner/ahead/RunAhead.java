@@ -7,6 +7,7 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.fleet.ProtectionDays;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import io.hotfleet.domain.time.Minutes;
@@ -53,6 +54,16 @@ public final class RunAhead {
     private final Map<Integer, String> installed = new HashMap<>();
     private boolean hasQuietMinutes;
 
+    /// @param month the last one that is planned
+    /// @param until the minute before which everything is decided
+    private record Run(
+            YearMonth month,
+            long until,
+            boolean endedEarly,
+            LiveContext end,
+            List<Entry> entries,
+            DeadlineWatch deadlines) {}
+
     private RunAhead(InMemoryLiveFleet fleet, boolean isNew, Set<String> restartingSoftly) {
         this.hasQuietMinutes = isNew;
         this.time = new VirtualTime(fleet);
@@ -80,9 +91,17 @@ public final class RunAhead {
         return new RunAhead(fleet, false, Set.of()).plan(scope, outOfTime);
     }
 
-    /// The same for a paused fleet that stays paused.
-    static UpdatePlan planWithPause(InMemoryLiveFleet fleet, PlanScope scope, BooleanSupplier outOfTime) {
-        return new RunAhead(fleet, false, Set.of()).planAsItIs(scope, outOfTime);
+    /// The same without the warnings and the pace, which a comparison of two plans does not read.
+    static UpdatePlan schedule(InMemoryLiveFleet fleet, PlanScope scope, BooleanSupplier outOfTime) {
+        RunAhead ahead = new RunAhead(fleet, false, Set.of());
+        ahead.resume();
+        return ahead.toPlan(ahead.run(scope, outOfTime), List.of(), List.of());
+    }
+
+    /// A [#schedule] of a paused fleet that stays paused.
+    static UpdatePlan scheduleWithPause(InMemoryLiveFleet fleet, PlanScope scope, BooleanSupplier outOfTime) {
+        RunAhead ahead = new RunAhead(fleet, false, Set.of());
+        return ahead.toPlan(ahead.run(scope, outOfTime), List.of(), List.of());
     }
 
     /// The same plan in less time, for a fleet that has no holds, slots, requests, failures or unseen machines.
@@ -97,15 +116,20 @@ public final class RunAhead {
     }
 
     private UpdatePlan plan(PlanScope scope, BooleanSupplier outOfTime) {
+        resume();
+        Run run = run(scope, outOfTime);
+        return toPlan(run, warnings(run), new PlanPace(run.end(), run.entries()).days(start.minute(), run.month()));
+    }
+
+    private void resume() {
         pause().ifPresent(hold -> fleet.lift(hold.hold()));
-        return planAsItIs(scope, outOfTime);
     }
 
     private Optional<FleetHold> pause() {
         return restraints.holds().stream().filter(FleetHold::pausesFleet).findAny();
     }
 
-    private UpdatePlan planAsItIs(PlanScope scope, BooleanSupplier outOfTime) {
+    private Run run(PlanScope scope, BooleanSupplier outOfTime) {
         fleet.stopRoundsWhen(outOfTime);
         YearMonth month = begin(scope);
         long horizon = scope instanceof PlanScope.Within(Duration span)
@@ -113,7 +137,7 @@ public final class RunAhead {
                 : patchTuesday(month.plusMonths(MONTHS_AFTER_MAX));
         DeadlineWatch deadlines = DeadlineWatch.ofPlan(fleet);
         agents.observe(deadlines::reported);
-        long until = run(horizon, outOfTime, deadlines);
+        long until = runUntil(horizon, outOfTime, deadlines);
         deadlines.approaching(until);
 
         LiveContext end = fleet.context();
@@ -123,9 +147,14 @@ public final class RunAhead {
                         new Leftovers(end, time.next() < Minutes.NEVER),
                         notImported(end),
                         monthAt(start.minute()));
-        List<Diagnostic> diagnostics = new PlanWarnings(end, installed).of(entries);
-        diagnostics.addAll(0, deadlines.warnings());
-        searches.warning(entries).ifPresent(diagnostics::add);
+        return new Run(month, until, until < horizon, end, entries, deadlines);
+    }
+
+    private List<Diagnostic> warnings(Run run) {
+        LiveContext end = run.end();
+        List<Diagnostic> diagnostics = new PlanWarnings(end, installed).of(run.entries());
+        diagnostics.addAll(0, run.deadlines().warnings());
+        searches.warning(run.entries()).ifPresent(diagnostics::add);
         for (String product : notImported(start).reversed()) {
             diagnostics.addFirst(Diagnostic.of(DiagnosticCode.LATEST_UPDATE_NOT_IMPORTED, product)
                     .about(start.topology()
@@ -136,14 +165,19 @@ public final class RunAhead {
         if (start.policy().installer() == Policy.Installer.EXTERNAL) {
             diagnostics.add(Diagnostic.of(DiagnosticCode.PLAN_EXTERNAL_INSTALLER));
         }
-        if (until < horizon) {
-            diagnostics.addFirst(Diagnostic.of(DiagnosticCode.PLAN_INCOMPLETE, Minutes.instant(until)));
+        if (run.endedEarly()) {
+            diagnostics.addFirst(Diagnostic.of(DiagnosticCode.PLAN_INCOMPLETE, Minutes.instant(run.until())));
         }
         LostReleases.of(end.topology(), start.plan().definition())
                 .ifPresent(
                         lost -> diagnostics.addFirst(lost.from(start.minute()).diagnostic(end.topology())));
+        return diagnostics;
+    }
+
+    private UpdatePlan toPlan(Run run, List<Diagnostic> diagnostics, List<ProtectionDays> days) {
+        List<Entry> entries = run.entries();
         UpdatePlan.Totals totals = new UpdatePlan.Totals(
-                (int) end.topology().machines().count(),
+                (int) run.end().topology().machines().count(),
                 agents.done().size(),
                 (int) agents.done().stream()
                         .filter(work -> work.command().restart())
@@ -151,9 +185,9 @@ public final class RunAhead {
                 (int) entries.stream().filter(entry -> entry.held() != null).count());
         return new UpdatePlan(
                 start.name(),
-                month,
+                run.month(),
                 Minutes.instant(start.minute()),
-                Minutes.instant(until),
+                Minutes.instant(run.until()),
                 pause().isPresent(),
                 IntStream.range(0, start.policy().rings().size())
                         .mapToObj(start.policy()::ringName)
@@ -162,8 +196,8 @@ public final class RunAhead {
                 entries,
                 diagnostics,
                 Diagnostic.messages(diagnostics),
-                deadlines.late(),
-                new PlanPace(end, entries).days(start.minute(), month));
+                run.deadlines().late(),
+                days);
     }
 
     /// The products whose last Patch Tuesday before the plan is missing from a catalogue.
@@ -238,7 +272,7 @@ public final class RunAhead {
     }
 
     /// Returns the minute before which everything is decided.
-    private long run(long horizon, BooleanSupplier outOfTime, DeadlineWatch deadlines) {
+    private long runUntil(long horizon, BooleanSupplier outOfTime, DeadlineWatch deadlines) {
         boolean hasSearches = searches.schedule(time);
         if (hasQuietMinutes && !hasSearches) {
             time.shortenQuietMinutes(unused -> {});

@@ -524,6 +524,12 @@ public final class RolloutCount {
                 reader.in().policy().ringName(ring.ring()), firstOf(first, ring.unhealthy() - ring.accepted()));
     }
 
+    /// How many of the unit's machines had the update when it was last counted.
+    public int done(int unit) {
+        Ring tally = tallies[unit];
+        return tally == null ? 0 : tally.done();
+    }
+
     /// The numbers of the units whose share of the counts passes a test.
     public IntStream units(Predicate<Ring> test) {
         return IntStream.range(1, tallies.length).filter(unit -> {

@@ -8,6 +8,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -188,6 +189,27 @@ public record Clearance(
                 .findFirst()
                 .map(trait -> awaiting(member.name(), trait))
                 .orElse(null);
+    }
+
+    /// The traits that are awaited in another way, or have been tried in only one of the two.
+    public Set<String> traitsThatDiffer(Clearance other) {
+        Set<String> traits = new HashSet<>(awaited.keySet());
+        traits.addAll(other.awaited.keySet());
+        traits.removeIf(
+                trait -> awaited.get(trait) == other.awaited.get(trait) && isTried(trait) == other.isTried(trait));
+        return traits;
+    }
+
+    private boolean isTried(String trait) {
+        return shortSoak != null && shortSoak.tried().contains(trait);
+    }
+
+    /// Whether machines follow the default pilots at the same times, if at all.
+    public boolean hasSameFit(Clearance other) {
+        if (shortSoak == null || other.shortSoak == null) {
+            return shortSoak == null && other.shortSoak == null;
+        }
+        return shortSoak.month().equals(other.shortSoak.month()) && shortSoak.digest() == other.shortSoak.digest();
     }
 
     /// Whether each pilot that the machine waits for has had the update for the shortest soak.

@@ -2,6 +2,8 @@ package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.HarmedMachines;
 import io.hotfleet.planner.progress.RolloutCount;
 import io.hotfleet.planner.progress.RolloutCounts;
@@ -14,13 +16,16 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.unit.Unit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,24 +69,10 @@ record Clearances(
             if (!now.soaked().equals(before.soaked())) {
                 counts.recountUnhealthy(reader, counted.get(i));
             }
-            boolean beyondPilots = rollout.rings().open() > now.pilotRing() + 1
-                    || !now.ahead().isEmpty()
-                    || now.shortSoak() != null
-                    || rollout.state().ended();
             if (!Objects.equals(now.ringWait(), before.ringWait())) {
                 wakeRings(rollout, before.ringWait(), now.ringWait());
             }
-            if (!Objects.equals(now.shortSoak(), before.shortSoak())
-                    || !now.heldTrials().equals(before.heldTrials())) {
-                new ProductUnits(in, counts, rollout).wakeAll();
-            } else if (!now.awaited().equals(before.awaited())
-                    || !Objects.equals(now.suspicion(), before.suspicion())) {
-                if (beyondPilots) {
-                    new ProductUnits(in, counts, rollout).wakeAll();
-                } else {
-                    in.state().restraints().wake(in.minute());
-                }
-            }
+            wakeForTrials(rollout, before, now);
             wakeChanged(before.ahead(), now.ahead());
             if (!now.harmed().equals(before.harmed())) {
                 wakeChanged(partners(before), Set.of());
@@ -89,6 +80,46 @@ record Clearances(
             }
         }
         return hasSuspicionEnded;
+    }
+
+    /// Each role ends its soak at a time of its own. Waking the whole product for each would cost roles times machines.
+    private void wakeForTrials(Rollout rollout, Clearance before, Clearance now) {
+        ProductUnits units = new ProductUnits(in, counts, rollout);
+        boolean changesSuspicion = !Objects.equals(now.suspicion(), before.suspicion());
+        Set<String> traits = now.traitsThatDiffer(before);
+        boolean reachesBeyondPilots = rollout.rings().open() > now.pilotRing() + 1
+                || !now.ahead().isEmpty()
+                || now.shortSoak() != null
+                || rollout.state().ended();
+        if (!now.heldTrials().equals(before.heldTrials()) || (changesSuspicion && reachesBeyondPilots)) {
+            units.wakeAll();
+        } else if (!now.hasSameFit(before)) {
+            units.wakeLacking(unit -> true);
+        } else if (!traits.isEmpty() && reachesBeyondPilots) {
+            units.wakeLacking(mayAwait(rollout, traits));
+        } else if (!traits.isEmpty() || changesSuspicion) {
+            in.state().restraints().wake(in.minute());
+        }
+    }
+
+    /// A unit to which the update is still closed looks at the pilots when it opens.
+    private Predicate<Unit> mayAwait(Rollout rollout, Set<String> traits) {
+        boolean concernsAll = traits.stream().anyMatch(trait -> reader.isUpdate(rollout, trait));
+        Offer offer = rollout.offer(in.plan()).orElse(null);
+        return unit -> {
+            boolean isRingOpen =
+                    rollout.state().ended() || unit.ring() < rollout.rings().open();
+            for (Member member : unit.members()) {
+                boolean hasTrait = concernsAll || !Collections.disjoint(member.roles(), traits);
+                if (hasTrait
+                        && (isRingOpen
+                                || offer == null
+                                || reader.gates().opens(offer, unit.ring(), member) <= in.minute())) {
+                    return true;
+                }
+            }
+            return false;
+        };
     }
 
     /// The units of earlier rings are left asleep, because the wait is derived from what they have decided.
