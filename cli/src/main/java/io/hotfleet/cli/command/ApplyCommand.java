@@ -81,7 +81,10 @@ final class ApplyCommand implements Callable<Integer> {
                     "take the value of the files in place of such a change, although they have not changed; or all")
     private List<String> overwriteEdits = List.of();
 
-    @Option(names = "--renamed", paramLabel = "OLD=NEW", description = "put the machine NEW into the groups of OLD")
+    @Option(
+            names = "--renamed",
+            paramLabel = "OLD=NEW",
+            description = "give the machine NEW the groups, holds and edits of OLD")
     private List<String> renamed = List.of();
 
     @Option(

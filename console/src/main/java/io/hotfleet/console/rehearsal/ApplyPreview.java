@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ public record ApplyPreview(ApplyResult result, List<Change> listed, List<String>
     /// @param key changes with the words, so that a confirmation covers only what was shown
     public record Risk(String key, Message words) {}
 
-    /// A member of a group that leaves the fleet, and the new machines that may be the same server.
+    /// A machine that leaves the fleet with a group or a hold, and the new machines that may be the same server.
     ///
     /// @param chosen empty if none is
     public record Succession(String former, List<String> candidates, String chosen) {}
@@ -63,7 +64,11 @@ public record ApplyPreview(ApplyResult result, List<Change> listed, List<String>
                 .filter(Change::addsMachines)
                 .flatMap(change -> change.names().stream())
                 .toList();
-        return result.review().leavingMembers().stream()
+        Stream<String> answered =
+                renamed.stream().filter(pair -> pair.contains("=")).map(pair -> pair.substring(0, pair.indexOf('=')));
+        return Stream.concat(result.review().leavingMembers().stream(), answered)
+                .distinct()
+                .sorted()
                 .filter(_ -> !added.isEmpty())
                 .map(former -> new Succession(
                         former,

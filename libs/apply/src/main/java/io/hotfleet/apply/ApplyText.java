@@ -83,7 +83,7 @@ public final class ApplyText {
                     .findFirst()
                     .filter(_ -> result.changes().stream().anyMatch(Change::addsMachines))
                     .ifPresent(member -> lines.add(
-                            "\nIf a new machine takes the place of one that leaves, --renamed %s=NEW puts it into the same groups."
+                            "\nIf a new machine takes the place of one that leaves, --renamed %s=NEW gives it the same groups, holds and edits."
                                     .formatted(member)));
         }
         ChangePreview effect = result.review().effect();
@@ -251,9 +251,11 @@ public final class ApplyText {
         if (change.action() == Change.Action.KEEP && "cluster".equals(change.field())) {
             return "= %s: still in the cluster, although the files omit that; --prune takes them out".formatted(which);
         }
+        Message members = change.members();
+        String whole = members == null ? which : which + ": " + words(members);
         return switch (change.action()) {
-            case ADD -> "+ " + which;
-            case REMOVE -> "- " + which;
+            case ADD -> "+ " + whole;
+            case REMOVE -> "- " + whole;
             case CHANGE ->
                 "~ %s: %s%s".formatted(which, change.field(), change.hasValues() ? " " + from + " -> " + to : "");
             case KEEP ->

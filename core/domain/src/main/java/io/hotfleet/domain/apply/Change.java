@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// One difference that a change makes to a live fleet, with the machines, clusters or groups that have it.
 ///
 /// @param field absent if the subject is added or removed as a whole
-/// @param from the old value, and `to` the new one; absent if there is none
+/// @param from the old value, and `to` the new one; absent if there is none. Those of a whole group are its members
 /// @param names the first [#NAMES_MAX] of `count` machines, clusters, groups, or named entries of a setting
 /// @param fromWords the old value for a person, where `from` alone does not explain it; the same for `toWords`
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -53,7 +53,15 @@ public record Change(
                 : label;
     }
 
-    /// False if the subject is added or removed as a whole, or if its subjects have too many different values.
+    /// Of a group that is added or removed; null for any other change, or if they are not listed.
+    public @Nullable Message members() {
+        String listed = to == null ? from : to;
+        return subject == Subject.GROUP && field == null && listed != null
+                ? ChangeWords.stored("machines", listed)
+                : null;
+    }
+
+    /// False if a machine or cluster is added or removed, or if its subjects have too many different values.
     public boolean hasValues() {
         return from != null || to != null;
     }

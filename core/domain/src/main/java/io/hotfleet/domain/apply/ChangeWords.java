@@ -134,7 +134,12 @@ public final class ChangeWords {
     }
 
     private static Message ring(Policy.Ring ring) {
+        boolean choosesMachines = !ring.machines().isEmpty()
+                || !ring.roles().isEmpty()
+                || ring.sharePercent() != 0
+                || ring.perRole() != null;
         return present(
+                choosesMachines ? null : ChangeText.RING_ASSIGNED_ONLY.of(),
                 ring.machines().isEmpty() ? null : names(ring.machines()),
                 ring.roles().isEmpty() ? null : names(ring.roles()),
                 ring.sharePercent() == 0 ? null : ChangeText.RING_SHARE.of(number(ring.sharePercent())),

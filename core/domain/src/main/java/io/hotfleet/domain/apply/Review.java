@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param machines how many the fleet has afterwards, as is `clusters`
 /// @param effect absent if the fleet is new, or its policy and members stay as they are
 /// @param conflicts the values that were set elsewhere and differ from the files
-/// @param leavingMembers the machines that leave the fleet, and with it a group
+/// @param leavingMembers the machines that leave the fleet, and with it a group or a hold, without a successor
 /// @param fingerprint confirms exactly these changes and risks
 @Schema(name = "ApplyReview")
 public record Review(

@@ -25,13 +25,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The machines, clusters and groups of a declaration beside those of the live fleet. A value of a new member counts as
-/// agreeing, because nobody can have edited it.
+/// agreeing, because nobody can have edited it, unless it is inherited ([Successions]).
 final class ComparedMembers {
 
     private static final List<Placement.Kind> PLACES =
             List.of(Placement.Kind.RUNS_ON, Placement.Kind.SITE, Placement.Kind.RACK);
 
     private final FleetDeclaration declared;
+    private final Successions successions;
     private final Roster roster;
     private final Topology topology;
     private final Policy live;
@@ -44,8 +45,9 @@ final class ComparedMembers {
     private final List<ComparedValue> values = new ArrayList<>();
 
     /// @param files the live policy with everything that the declaration states
-    ComparedMembers(FleetDeclaration declared, FleetModel fleet, Roster roster, Policy files) {
+    ComparedMembers(FleetDeclaration declared, Successions successions, FleetModel fleet, Roster roster, Policy files) {
         this.declared = declared;
+        this.successions = successions;
         this.roster = roster;
         this.topology = fleet.topology();
         this.live = fleet.plan().definition().policy();
@@ -76,9 +78,11 @@ final class ComparedMembers {
         RegisteredMachine machine = roster.machines.get(name);
         add(ValueKey.PRESENCE, name, "", machine == null ? null : "", Role.EDITABLE);
         int first = values.size();
-        add(ValueKey.RING, name, statedRings.get(name), liveRings.get(name), Role.EDITABLE);
+        String liveName = successions.liveName(name);
+        RegisteredMachine former = roster.machines.get(liveName);
+        add(ValueKey.RING, name, statedRings.get(name), liveRings.get(liveName), Role.EDITABLE);
         for (Placement.Kind kind : PLACES) {
-            add(kind.field(), name, statedPlaces.of(kind, name), livePlaces.of(kind, name), Role.EDITABLE);
+            add(kind.field(), name, statedPlaces.of(kind, name), livePlaces.of(kind, liveName), Role.EDITABLE);
         }
         // The reader repeats the live value unless a file states another.
         boolean statesStaying = statedPlaces.stays(name) && declared.isLine(new ValueKey(ValueKey.MIGRATES, name));
@@ -86,7 +90,7 @@ final class ComparedMembers {
                 ValueKey.MIGRATES,
                 name,
                 statesStaying ? false : null,
-                livePlaces.stays(name) ? false : null,
+                livePlaces.stays(liveName) ? false : null,
                 Role.UNLISTED);
         if (spec.cluster() != null) {
             add(
@@ -96,10 +100,11 @@ final class ComparedMembers {
                     listing == null ? spec.cluster() : listing.name(),
                     Role.EDITABLE);
         } else if (listing == null) {
-            boolean isOwn = machine != null && machine.window() != null;
+            boolean isOwn = former != null && former.window() != null;
             boolean followsRing = spec.window() != null && ringWindows.own(name, spec.window()) == null;
-            addWindow(name, spec.window(), windowOf(name), isOwn, followsRing);
+            addWindow(name, spec.window(), windowOf(liveName), isOwn, followsRing);
         }
+        int firstOwn = values.size();
         String roles = machine == null || machine.roles().isEmpty() ? null : machine.roles();
         add(
                 ValueKey.ROLES,
@@ -110,7 +115,7 @@ final class ComparedMembers {
         String source = spec.source() == null ? null : spec.source().text();
         add(ValueKey.UPDATE_SOURCE, name, source, machine == null ? null : machine.source(), Role.UNLISTED);
         if (machine == null) {
-            agreeFrom(first);
+            agreeFrom(former == null ? first : firstOwn);
         }
     }
 

@@ -27,6 +27,7 @@ record DeclarationReview(
         FleetSettings before,
         FleetSettings after,
         List<FleetHold> holds,
+        Successions successions,
         List<ThreeWayMerge.Conflict> conflicts,
         boolean isPartial) {
 
@@ -36,10 +37,13 @@ record DeclarationReview(
     private static final int RISKS_MAX = 5;
 
     Review review(List<Change> difference) {
-        LostProtections lost = new LostProtections(before, after, holds);
+        LostProtections lost = new LostProtections(
+                before,
+                after,
+                holds.stream().map(hold -> successions.moved(hold).orElse(hold)).toList());
         List<Text> risks = before.roster().machines.isEmpty()
                 ? List.of()
-                : Stream.of(lost.all(), newRings(), overwrittenEdits())
+                : Stream.of(lost.all(), releasedBySuccessors(), newRings(), overwrittenEdits())
                         .flatMap(List::stream)
                         .map(Text::of)
                         .toList();
@@ -52,8 +56,20 @@ record DeclarationReview(
                         .count(),
                 null,
                 listedConflicts(),
-                lost.leavingMembers(),
+                lost.leavingMembers().stream()
+                        .filter(machine -> !successions.hasSuccessor(machine))
+                        .toList(),
                 FleetDifference.fingerprint(difference, risks));
+    }
+
+    /// Without pruning, a machine stays in the fleet although its hold moves to its successor.
+    private List<Message> releasedBySuccessors() {
+        return holds.stream()
+                .filter(hold -> successions.moved(hold).isPresent())
+                .filter(hold -> after.topology().find(hold.subject()).isPresent())
+                .map(hold -> ChangeText.HOLD_LOSES.of(hold.hold(), ChangeWords.names(List.of(hold.subject()))))
+                .map(loss -> CommonText.EXPLAINED.of(ChangeText.NOTE_HOLD_EMPTIED.of(), loss))
+                .toList();
     }
 
     private List<Review.Conflict> listedConflicts() {

@@ -25,7 +25,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param leaves whether the declaration removes a machine from the fleet
 record DeclaredDefinition(
-        FleetDeclaration declared, FleetDefinition live, ThreeWayMerge merge, Predicate<String> leaves) {
+        FleetDeclaration declared,
+        FleetDefinition live,
+        ThreeWayMerge merge,
+        Successions successions,
+        Predicate<String> leaves) {
 
     /// @param previous see [MemberStore#declared]
     FleetDefinition merged(DeclaredPolicy previous) {
@@ -86,7 +90,7 @@ record DeclaredDefinition(
     /// Each machine is assigned on its own, whichever side has decided the rings themselves.
     private Policy withRings(Policy policy) {
         Map<String, Integer> ringOf = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        live.policy().assignedRings().forEach((name, ring) -> {
+        successions.inherited(live.policy().assignedRings()).forEach((name, ring) -> {
             if (!merge.resets(ValueKey.RING, name) && !leaves.test(name)) {
                 ringOf.put(name, policy.successorOf(ring, live.policy()));
             }
@@ -135,6 +139,7 @@ record DeclaredDefinition(
     private @Nullable List<Placement> placements() {
         List<Placement> present = live.policy().allPlacements();
         List<Placement> staying = present.stream()
+                .map(successions::inherited)
                 .flatMap(placement -> without(placement, merge::resets))
                 .map(placement -> placement.retaining(leaves.negate()))
                 .toList();

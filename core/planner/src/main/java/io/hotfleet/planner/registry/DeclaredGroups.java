@@ -1,6 +1,5 @@
 package io.hotfleet.planner.registry;
 
-import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.Change.Subject;
 import io.hotfleet.domain.apply.Changes;
@@ -25,18 +24,16 @@ import java.util.stream.Stream;
 record DeclaredGroups(
         FleetDeclaration declared,
         ThreeWayMerge merge,
+        Successions successions,
         FleetModel fleet,
         Roster live,
         Membership membership,
         Changes notes) {
 
     /// Returns the declared machines that stay in a group which the declaration omits.
-    ///
-    /// @param undeclared the machines of the fleet that the declaration omits
-    Set<String> apply(Set<String> undeclared) {
+    Set<String> apply() {
         Set<String> known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         declared.machines().forEach(machine -> known.add(machine.spec().name()));
-        requireSuccessors(known, undeclared);
         Map<String, MachineGroup> omitted = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         omitted.putAll(live.groups);
         for (MachineGroup group : declared.groups()) {
@@ -62,17 +59,6 @@ record DeclaredGroups(
         return partnered;
     }
 
-    private void requireSuccessors(Set<String> known, Set<String> undeclared) {
-        declared.choices().successors().forEach((former, successor) -> {
-            if (known.contains(former) && !undeclared.contains(former)) {
-                throw new InvalidInput("/renamed", "%s is still in the files".formatted(former));
-            }
-            if (!known.contains(successor)) {
-                throw new InvalidInput("/renamed", "%s is not a machine of the files".formatted(successor));
-            }
-        });
-    }
-
     /// A machine that the declaration omits still gets updates unless it is pruned, so it stays in its groups. A table
     /// or an export may show only a part of a group.
     private List<String> members(MachineGroup stated, MachineGroup before, Set<String> known) {
@@ -88,11 +74,10 @@ record DeclaredGroups(
     /// @param stated has its kind and limits
     private void change(MachineGroup before, MachineGroup members, MachineGroup stated) {
         Set<String> machines = new LinkedHashSet<>(members.machines());
-        declared.choices().successors().forEach((former, successor) -> {
-            if (before.machines().stream().anyMatch(former::equalsIgnoreCase)) {
-                machines.add(spelt(successor));
-            }
-        });
+        if (declared.prunes()) {
+            machines.removeIf(successions::hasSuccessor);
+        }
+        machines.addAll(successions.of(before.machines()));
         String name = stated.name();
         GroupLimits ofFiles = stated.stated();
         GroupLimits present = before.limits();
@@ -107,14 +92,6 @@ record DeclaredGroups(
         if (!isSame) {
             membership.change(after);
         }
-    }
-
-    private String spelt(String machine) {
-        return declared.machines().stream()
-                .map(one -> one.spec().name())
-                .filter(machine::equalsIgnoreCase)
-                .findAny()
-                .orElseThrow();
     }
 
     private boolean isWanted(MachineGroup group) {

@@ -59,6 +59,7 @@ final class DeclaredMembers {
     private final Set<String> statedClusters;
     private final Membership membership;
     private final ThreeWayMerge merge;
+    private final Successions successions;
     private final Changes notes;
     private final NamedSchedules schedules;
     private final RingWindows ringWindows;
@@ -70,6 +71,7 @@ final class DeclaredMembers {
     DeclaredMembers(
             FleetDeclaration declared,
             ThreeWayMerge merge,
+            Successions successions,
             FleetModel fleet,
             Roster live,
             Membership membership,
@@ -84,6 +86,7 @@ final class DeclaredMembers {
         this.live = live;
         this.membership = membership;
         this.merge = merge;
+        this.successions = successions;
         this.notes = notes;
         this.schedules = new NamedSchedules(membership.definition().policy());
         this.ringWindows = new RingWindows(membership.definition().policy());
@@ -122,7 +125,7 @@ final class DeclaredMembers {
             undeclared.forEach(name -> notes.add(Subject.MACHINE, Action.EXTRA, name));
             undeclaredClusters.forEach(name -> notes.add(Subject.CLUSTER, Action.EXTRA, name));
         }
-        partnersKept.addAll(new DeclaredGroups(declared, merge, fleet, live, membership, notes).apply(undeclared));
+        partnersKept.addAll(new DeclaredGroups(declared, merge, successions, fleet, live, membership, notes).apply());
     }
 
     /// The files have resolved a named schedule by their own rules for it, which an edit may overrule.
@@ -231,11 +234,24 @@ final class DeclaredMembers {
             windowsKept.add(name);
         }
         if (machine == null) {
-            MaintenanceWindow window = ringWindows.own(name, ofNewMember(name, spec.window()));
-            membership.add(spec.in(spec.cluster(), window), stated.fingerprint());
+            membership.add(spec.in(spec.cluster(), windowOfNewMachine(spec)), stated.fingerprint());
         } else {
             compareProduct(stated, compareSettings(machine, spec), Objects.requireNonNull(nodes.get(machine.number())));
         }
+    }
+
+    private @Nullable MaintenanceWindow windowOfNewMachine(MachineSpec spec) {
+        String name = spec.name();
+        RegisteredMachine former = spec.cluster() == null ? live.machines.get(successions.liveName(name)) : null;
+        boolean filesDecide =
+                spec.window() == null ? merge.resets(ValueKey.WINDOW, name) : !merge.keeps(ValueKey.WINDOW, name);
+        if (former == null || filesDecide) {
+            return ringWindows.own(name, ofNewMember(name, spec.window()));
+        }
+        if (spec.window() == null && former.window() != null) {
+            windowsKept.add(name);
+        }
+        return former.window() == null ? null : schedules.current(name, MaintenanceWindow.parse(former.window()));
     }
 
     /// The node's facts go on naming the cluster that it leaves. If that cluster stays without it, the name is

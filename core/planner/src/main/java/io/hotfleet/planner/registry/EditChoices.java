@@ -7,7 +7,7 @@ import java.util.Set;
 ///
 /// @param kept the ids of the conflicts in which the live value stays, although the files have changed
 /// @param overwritten those in which the files win, although they have not changed
-/// @param successors by the name of a machine, the one that takes its place in its groups
+/// @param successors by the name of a machine, the one that takes its place; see [Successions]
 public record EditChoices(Set<String> kept, Set<String> overwritten, Map<String, String> successors) {
 
     public static final EditChoices NONE = new EditChoices(Set.of(), Set.of(), Map.of());

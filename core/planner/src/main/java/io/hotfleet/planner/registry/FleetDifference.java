@@ -74,7 +74,7 @@ public final class FleetDifference {
                 new FleetDifference(new Side(earlier, earlierMembers), new Side(later, laterMembers));
         difference.compareAll(Subject.CLUSTER, roster -> roster.clusters, difference::compare);
         difference.compareAll(Subject.MACHINE, roster -> roster.machines, difference::compare);
-        difference.compareAll(Subject.GROUP, roster -> roster.groups, difference::compare);
+        difference.compareGroups();
         difference.compareNodes();
         if (!earlier.equals(later)) {
             difference.compareDefinitions();
@@ -115,10 +115,36 @@ public final class FleetDifference {
                 continue;
             }
             changes.add(subject, was == null ? Change.Action.ADD : Change.Action.REMOVE, name);
-            if (subject != Subject.GROUP) {
-                whole.add(name);
+            whole.add(name);
+        }
+    }
+
+    /// A group that is added or removed has its members as its value, unless there are too many such groups to read.
+    private void compareGroups() {
+        Map<String, MachineGroup> earlier = before.roster().groups;
+        Map<String, MachineGroup> later = after.roster().groups;
+        Set<String> names = new TreeSet<>(earlier.keySet());
+        later.keySet().stream().filter(name -> !earlier.containsKey(name)).forEach(names::add);
+        boolean showsMembers = names.stream()
+                        .filter(name -> earlier.containsKey(name) != later.containsKey(name))
+                        .count()
+                <= Change.NAMES_MAX;
+        for (String name : names) {
+            MachineGroup was = earlier.get(name);
+            MachineGroup is = later.get(name);
+            Change.Action action = was == null ? Change.Action.ADD : Change.Action.REMOVE;
+            if (was != null && is != null) {
+                compare(was, is);
+            } else if (showsMembers) {
+                changes.add(new Change(Subject.GROUP, action, null, members(was), members(is), 1, List.of(name)));
+            } else {
+                changes.add(Subject.GROUP, action, name);
             }
         }
+    }
+
+    private static @Nullable String members(@Nullable MachineGroup group) {
+        return group == null ? null : String.join(",", new TreeSet<>(group.machines()));
     }
 
     private void compare(RegisteredCluster was, RegisteredCluster is) {
@@ -159,7 +185,7 @@ public final class FleetDifference {
         BiConsumer<String, Function<MachineGroup, String>> field =
                 (name, value) -> compare(Subject.GROUP, is.name(), name, value.apply(was), value.apply(is));
         field.accept("kind", group -> group.kind().word());
-        field.accept(ValueKey.MEMBERS, group -> String.join(",", new TreeSet<>(group.machines())));
+        compare(Subject.GROUP, is.name(), ValueKey.MEMBERS, members(was), members(is));
         field.accept(
                 GroupLimits.MAX_UNAVAILABLE,
                 group -> Objects.toString(group.limits().maxUnavailable(), "1"));

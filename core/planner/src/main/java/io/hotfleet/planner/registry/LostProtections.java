@@ -64,10 +64,12 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
         return setting != PolicySetting.FREEZES || change.from() != null;
     }
 
-    /// The members of groups that leave the fleet.
+    /// The machines that leave the fleet, and with it a group or a hold.
     List<String> leavingMembers() {
-        return before.roster().groups.values().stream()
-                .flatMap(group -> leaving(group).stream())
+        return Stream.concat(
+                        before.roster().groups.values().stream().flatMap(group -> group.machines().stream()),
+                        holds.stream().flatMap(hold -> Stream.ofNullable(hold.subject())))
+                .filter(this::leaves)
                 .distinct()
                 .limit(GROUPS_MAX)
                 .toList();
@@ -257,8 +259,8 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                 .keySet()
                 .containsAll(after.roster().machines.keySet())) {
             holds.stream()
-                    .filter(hold -> hold.machine() != null && leaves(hold.machine()))
-                    .forEach(hold -> released.put(hold.hold(), List.of(hold.machine())));
+                    .filter(hold -> hold.subject() != null && leaves(hold.subject()))
+                    .forEach(hold -> released.put(hold.hold(), List.of(hold.subject())));
         }
         before.policy().allFreezes().stream()
                 .filter(freeze -> freeze.ring() != null)

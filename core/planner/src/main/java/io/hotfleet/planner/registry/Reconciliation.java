@@ -15,6 +15,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.domain.ring.RingMembers;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.NewFreezes;
 import io.hotfleet.planner.action.Wakeups;
 import io.hotfleet.planner.entitlement.Entitlements;
@@ -78,6 +79,7 @@ public final class Reconciliation {
             Optional<DeclaredPolicy> previous,
             AppliedValues applied,
             List<FleetHold> holds,
+            Successions successions,
             long minute) {
 
         FleetDefinition definition() {
@@ -93,7 +95,8 @@ public final class Reconciliation {
         this.merge = merge;
         this.membership =
                 new Membership(plan, start.extent(), start.roster().clusters.values());
-        this.members = new DeclaredMembers(declared, merge, start.model(), start.roster(), membership, notes);
+        this.members = new DeclaredMembers(
+                declared, merge, start.successions(), start.model(), start.roster(), membership, notes);
         members.compare(nodes, start.minute());
 
         this.afterwards = new ResultingFleet(plan, anticipated(nodes), nodes, declared, start.model());
@@ -108,17 +111,20 @@ public final class Reconciliation {
     /// @throws InvalidInput if the resulting policy is contradictory
     public static Reconciliation of(FleetTransaction in, FleetDeclaration declared, AppliedValues applied) {
         MemberStore store = in.members();
+        Roster roster = store.roster();
         Start start = new Start(
                 in.model(),
-                store.roster(),
+                roster,
                 store.extent(),
                 store.declared(),
                 applied,
                 List.copyOf(in.holds().all()),
+                Successions.of(declared, roster),
                 in.minute());
         ThreeWayMerge merge = merge(declared, start);
         FleetPlan live = start.model().plan();
-        FleetDefinition definition = new DeclaredDefinition(declared, live.definition(), merge, leaves(declared, start))
+        FleetDefinition definition = new DeclaredDefinition(
+                        declared, live.definition(), merge, start.successions(), leaves(declared, start))
                 .merged(start.previous().orElse(DeclaredPolicy.NONE));
         PolicyChange.requireHeldRings(in, live.definition().policy(), definition.policy(), "/policy/rings");
         FleetPlan plan = definition.equals(live.definition())
@@ -131,6 +137,7 @@ public final class Reconciliation {
         new MachineRemoval(in).requireIdle(reconciliation.leaving());
         new MachineConversions(in).requireIdle(reconciliation.membership.edit.conversions);
         reconciliation.noteOmittedSettings();
+        reconciliation.noteMovedHolds();
         return reconciliation;
     }
 
@@ -143,6 +150,7 @@ public final class Reconciliation {
                 Optional.empty(),
                 AppliedValues.NONE,
                 List.of(),
+                Successions.of(declared, new Roster()),
                 minute);
         Reconciliation reconciliation =
                 new Reconciliation(declared, start, merge(declared, start), plan, new HashMap<>());
@@ -160,9 +168,10 @@ public final class Reconciliation {
         Policy files = declared.policy().appliedTo(start.definition().policy(), DeclaredPolicy.NONE);
         ComparedPolicy policy = new ComparedPolicy(
                 declared, start.definition(), files, start.previous().orElse(DeclaredPolicy.NONE));
-        ThreeWayMerge merge = new ThreeWayMerge(declared, start.applied(), policy.previousLines());
+        ThreeWayMerge merge =
+                new ThreeWayMerge(declared, start.successions().inherited(start.applied()), policy.previousLines());
         policy.values().forEach(merge::decide);
-        new ComparedMembers(declared, start.model(), start.roster(), files)
+        new ComparedMembers(declared, start.successions(), start.model(), start.roster(), files)
                 .values()
                 .forEach(merge::decide);
         return merge;
@@ -194,6 +203,18 @@ public final class Reconciliation {
                         List.of(),
                         change.fromWords(),
                         change.toWords())));
+    }
+
+    private List<FleetHold> movedHolds() {
+        return start.holds().stream()
+                .flatMap(hold -> start.successions().moved(hold).stream())
+                .toList();
+    }
+
+    private void noteMovedHolds() {
+        movedHolds()
+                .forEach(hold ->
+                        notes.compare(Subject.MACHINE, Action.CHANGE, hold.subject(), "hold", null, hold.hold()));
     }
 
     /// What to store once the declaration is applied.
@@ -229,6 +250,7 @@ public final class Reconciliation {
     public boolean changesFleet() {
         return !difference.isEmpty()
                 || !members.corrected.isEmpty()
+                || !movedHolds().isEmpty()
                 || !afterwards.plan().definition().equals(start.definition())
                 || !start.previous().equals(Optional.of(owned()));
     }
@@ -249,6 +271,7 @@ public final class Reconciliation {
                         settingsBefore(),
                         FleetSettings.of(afterwards.model(), afterwards.roster()),
                         start.holds(),
+                        start.successions(),
                         merge.conflicts(),
                         declared.isPartial())
                 .review(difference);
@@ -292,6 +315,7 @@ public final class Reconciliation {
             store.define(definition);
         }
         store.declare(owned());
+        movedHolds().forEach(hold -> new Holds(in).place(hold));
         Wakeups.of(in).fleetChanged();
     }
 

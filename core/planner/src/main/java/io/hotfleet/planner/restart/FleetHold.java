@@ -141,6 +141,27 @@ public record FleetHold(
         return new FleetHold(hold, ring, cluster, role, reason, since, until, machine, message, lets, exceptMachine);
     }
 
+    /// The one machine or cluster that it names; null if there is none.
+    public String subject() {
+        return machine == null ? cluster : machine;
+    }
+
+    /// The same hold for another [#subject].
+    public FleetHold about(String name) {
+        return new FleetHold(
+                hold,
+                ring,
+                machine == null ? name : cluster,
+                role,
+                reason,
+                since,
+                until,
+                machine == null ? null : name,
+                message,
+                letRingsContinue,
+                exceptMachine);
+    }
+
     public FleetHold except(String name) {
         return new FleetHold(hold, ring, cluster, role, reason, since, until, machine, message, letRingsContinue, name);
     }

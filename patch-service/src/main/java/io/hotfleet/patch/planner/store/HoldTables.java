@@ -35,7 +35,8 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
             insert into hold (fleet, name, ring, cluster, role, reason, since, until, machine, message, placed_by, let_rings_continue, except_machine)
             values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
             on conflict (fleet, name) do update set ring = $3, cluster = $4, role = $5, reason = $6, since = $7, until = $8,
-              machine = $9, message = $10, placed_by = $11, let_rings_continue = $12, except_machine = $13""";
+              machine = $9, message = $10, placed_by = coalesce($11, hold.placed_by),
+              let_rings_continue = $12, except_machine = $13""";
     private static final String REMOVE = "delete from hold where fleet = $1 and name = $2";
     private static final String APPROVED = "select rollout from approval where fleet = $1";
     private static final String APPROVALS =

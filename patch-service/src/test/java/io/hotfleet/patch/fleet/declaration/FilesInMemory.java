@@ -17,8 +17,10 @@ import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.registry.AppliedValues;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.registry.Reconciliation;
 import io.hotfleet.planner.registry.RingMove;
+import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.rest.FleetId;
 import java.io.ByteArrayInputStream;
@@ -52,6 +54,14 @@ final class FilesInMemory implements Registry {
                 fleet.model().plan().definition().policy(),
                 List.of(topology.unitOf(topology.find(machine).orElseThrow().number())),
                 ring));
+    }
+
+    void setWindow(String name, String window) {
+        RegisteredMachine machine = fleet.members().roster().machines.get(name);
+        Membership membership =
+                new Membership(fleet.model().plan(), fleet.members().extent(), List.of());
+        membership.change(machine.with(machine.roles(), window, machine.source()));
+        membership.save(fleet.members(), fleet.holds());
     }
 
     ApplyResult apply(boolean prune, String... texts) {

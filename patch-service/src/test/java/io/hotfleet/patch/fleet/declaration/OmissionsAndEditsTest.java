@@ -224,19 +224,80 @@ class OmissionsAndEditsTest {
     }
 
     @Test
-    void laterTableNamesTheGroupThatLosesAMemberAndCanGiveItASuccessor() {
-        live.apply(false, SET_UP, JANUARY);
-        live.fleet.register(new MachineGroup("shop", MachineGroup.Kind.GENERAL, List.of("web01", "web02")));
-        live.fleet.hold(new FleetHold(
-                "repair", null, null, null, "repair", FilesInMemory.NOW, null, "web02", null, false, null));
-        live.renamed = List.of("web02=portal");
+    void laterTableNamesTheGroupAndTheHoldThatLoseAServer() {
+        holdAMemberOfAGroup();
 
         ApplyResult result = live.apply(true, JANUARY.replace("web02", "portal"));
 
         assertThat(result.review().leavingMembers()).containsExactly("web02");
         assertThat(risks(result))
-                .anyMatch(risk -> risk.endsWith("The group shop loses web02, and then has web01, portal"))
+                .anyMatch(risk -> risk.endsWith("The group shop loses web02, and then has web01"))
                 .anyMatch(risk -> risk.endsWith("repair no longer holds these machines: web02"));
+    }
+
+    @Test
+    void renamedServerKeepsItsGroupAndItsHold() {
+        holdAMemberOfAGroup();
+        live.renamed = List.of("web02=portal");
+
+        ApplyResult result = live.apply(true, JANUARY.replace("web02", "portal"));
+
+        assertThat(result.review().leavingMembers()).isEmpty();
+        assertThat(written(result))
+                .contains("portal hold null -> repair", "names.web,shop machines web01,web02 -> portal,web01");
+        assertThat(risks(result))
+                .anyMatch(risk -> risk.endsWith("The group shop loses web02, and then has web01, portal"))
+                .noneMatch(risk -> risk.contains("repair"));
+        assertThat(live.fleet.holds().all()).extracting(FleetHold::machine).containsExactly("portal");
+        assertThat(written(live.apply(true, JANUARY.replace("web02", "portal"))))
+                .isEmpty();
+    }
+
+    @Test
+    void holdThatMovesFromAServerThatStaysIsALoss() {
+        holdAMemberOfAGroup();
+        live.renamed = List.of("web02=portal");
+
+        assertThat(risks(live.apply(false, JANUARY.replace("web02", "portal"))))
+                .anyMatch(risk -> risk.endsWith("repair no longer holds these machines: web02"));
+    }
+
+    @Test
+    void renamedServerKeepsItsEditsUntilItsRowChanges() {
+        live.apply(false, SET_UP, JANUARY);
+        new RecordedMove(live.fleet).record(List.of("web02"), "esx-2");
+        live.move("web02", "Wave 2");
+        live.setWindow("web02", "sunday 03:00 2 UTC");
+        live.renamed = List.of("web02=portal");
+        String renamed = JANUARY.replace("web02", "portal");
+
+        assertThat(kept(live.apply(true, renamed))).containsExactly("ring:portal", "runsOn:portal", "window:portal");
+        live.renamed = List.of();
+        assertThat(kept(live.apply(true, renamed))).containsExactly("ring:portal", "runsOn:portal", "window:portal");
+
+        assertThat(written(live.apply(
+                        true,
+                        renamed.replace(
+                                "portal,Win2025,Wave 1,sat 22:00-04:00,esx-1",
+                                "portal,Win2025,Wave 1,sat 22:00-04:00,esx-3"))))
+                .containsExactly("portal runsOn esx-2 -> esx-3");
+    }
+
+    @Test
+    void newGroupIsShownWithItsMembers() {
+        live.apply(false, FILE);
+
+        ApplyResult result = live.apply(
+                false, FILE.replace("neverTogether: [", "neverTogether: [{name: pair, machines: [web-2, fs-1]}, "));
+
+        assertThat(new ApplyText(null).render(result)).contains("+ 1 group (pair): fs-1, web-2");
+    }
+
+    private void holdAMemberOfAGroup() {
+        live.apply(false, SET_UP, JANUARY);
+        live.fleet.register(new MachineGroup("shop", MachineGroup.Kind.GENERAL, List.of("web01", "web02")));
+        live.fleet.hold(new FleetHold(
+                "repair", null, null, null, "repair", FilesInMemory.NOW, null, "web02", null, false, null));
     }
 
     @ParameterizedTest
