@@ -15,6 +15,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -77,6 +78,15 @@ class NightsResource {
                 : Optional.empty();
     }
 
+    /// A plan that reaches into next month may still begin with removals, or with an out-of-band release.
+    private static boolean beginsWithNextRelease(UpdatePlan plan) {
+        Instant release = PatchTuesday.releaseInstant(PatchTuesday.of(plan.month()));
+        return release.isAfter(plan.from())
+                && plan.timed().stream()
+                        .map(UpdatePlan.Entry::start)
+                        .noneMatch(start -> start != null && start.isBefore(release));
+    }
+
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet) {
         UpdatePlan plan = maps.plan(fleet).received();
@@ -93,7 +103,7 @@ class NightsResource {
         return new MonthNights(
                 fleet,
                 plan,
-                !plan.month().isBefore(PatchTuesday.nextMonth(plan.from())),
+                beginsWithNextRelease(plan),
                 shown,
                 nights.size() - shown.size(),
                 plan.timed().stream()

@@ -41,6 +41,7 @@ public enum StatusText implements MessageCode {
             "has the month's update, but not a later fix: {0}",
             "hat das Update des Monats, aber nicht eine spätere Korrektur: {0}"),
     AWAITS_SERVER("waits for {0}: {1}", "wartet auf {0}: {1}"),
+    AWAITS_PILOT("waits for the pilot {0}: {1}", "wartet auf den Piloten {0}: {1}"),
     COMES_AFTER("comes after {0}, which {1}", "folgt auf {0}; dieser {1}"),
     UNDONE_UPDATE_INSTALLED("still has {0}, which was undone", "hat noch das Update {0}, das zurückgenommen wurde");
 

@@ -248,14 +248,10 @@ public final class Exposures {
                 switch (waiting.code()) {
                     case WINDOW, SCHEDULER, EXTERNAL_INSTALLER, RETRY -> ExposureCause.SCHEDULED;
                     case NODE_REPORT -> unit.held().isEmpty() ? ExposureCause.SCHEDULED : ExposureCause.NOT_READY;
-                    case NODE_DOWN,
-                            NEVER_SEEN,
-                            QUORUM,
-                            WINDOW_TOO_SHORT,
-                            DEFERRED,
-                            HOST_HELD,
-                            QUESTION_OPEN,
-                            WITNESS_UNKNOWN -> ExposureCause.NOT_READY;
+                    case NODE_DOWN ->
+                        unit.isRestartingInTime() ? ExposureCause.OTHER_MACHINES : ExposureCause.NOT_READY;
+                    case NEVER_SEEN, QUORUM, WINDOW_TOO_SHORT, DEFERRED, HOST_HELD, QUESTION_OPEN, WITNESS_UNKNOWN ->
+                        ExposureCause.NOT_READY;
                     case HOLD ->
                         reader.holdsOnGuests(unit.facts(), member).findAny().isPresent()
                                 ? ExposureCause.ON_HOLD

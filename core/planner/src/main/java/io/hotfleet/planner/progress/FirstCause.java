@@ -31,6 +31,11 @@ record FirstCause(
                 : new FirstCause(StatusCause.OTHER_SERVER, StatusText.AWAITS_SERVER.of(server, reason), null);
     }
 
+    /// The same decision, for a server that waits for a pilot which awaits it.
+    FirstCause ofPilot(String pilot) {
+        return new FirstCause(kind, StatusText.AWAITS_PILOT.of(pilot, reason), rollout);
+    }
+
     private boolean isOwnHold() {
         return reason.is(StatusText.AWAITS_HOLD) || reason.is(StatusText.AWAITS_HOLD_UNTIL);
     }

@@ -52,6 +52,7 @@ final class FirstCauses {
     private final Map<String, Optional<FirstCause>> suspected = new HashMap<>();
     private final Map<String, Rollout> rollouts = new HashMap<>();
     private final UpdateSelector withOpenRings;
+    private final AwaitedPilots pilots;
     private final Map<List<Integer>, Optional<FirstCause>> behindFirsts = new HashMap<>();
     private final Map<String, List<ClosedRing>> closedRings = new HashMap<>();
 
@@ -63,6 +64,8 @@ final class FirstCauses {
         this.exposures = exposures;
         this.all = all;
         this.withOpenRings = WithoutRings.selector(reader.in().selector(reader.gates()), false);
+        this.pilots = new AwaitedPilots(
+                reader, (unit, pilot) -> exposures.find(unit, pilot).flatMap(exposure -> of(unit, pilot, exposure)));
         all.forEach(rollout -> rollouts.put(id(rollout), rollout));
     }
 
@@ -109,8 +112,7 @@ final class FirstCauses {
         if (hold.until() == null) {
             return StatusText.AWAITS_HOLD.of(hold.why());
         }
-        return StatusText.AWAITS_HOLD_UNTIL.of(
-                hold.why(), Minutes.instant(reader.in().live().clock().minute(hold.until())));
+        return StatusText.AWAITS_HOLD_UNTIL.of(hold.why(), Minutes.instant(Minutes.of(hold.until())));
     }
 
     private Optional<FirstCause> ofRollout(UnitReader.Facts unit, Member member, Exposure exposure) {
@@ -127,6 +129,7 @@ final class FirstCauses {
                 .or(() -> ownObstacle(progress))
                 .or(() -> earlierRings(progress, member))
                 .or(() -> otherProduct(progress))
+                .or(() -> pilots.of(progress, member))
                 .or(() -> order(member));
     }
 
@@ -189,7 +192,7 @@ final class FirstCauses {
     /// A unit whose ring is closed has no obstacle yet, so it is decided as if the ring were open.
     private Optional<FirstCause> ownObstacle(UnitProgress unit) {
         UnitSnapshot snapshot = unit.facts().snapshot();
-        Optional<Obstacle> held = unit.held();
+        Optional<Obstacle> held = unit.isRestartingInTime() ? Optional.empty() : unit.held();
         if (held.isEmpty()
                 && snapshot.state().open() == null
                 && new UnitDecider(withOpenRings, unit.facts().restraints()).decide(snapshot, reader.minute())

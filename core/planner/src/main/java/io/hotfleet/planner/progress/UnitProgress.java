@@ -81,6 +81,15 @@ public record UnitProgress(
                         held.code() != WaitCode.ROLLOUT_HELD || reader.gates().isAnyHeldForHarm()));
     }
 
+    /// Whether the machine with the unit's command is down, and its result is not yet overdue.
+    boolean isRestartingInTime() {
+        Command open = facts.snapshot().state().open();
+        return open != null
+                && open.restart()
+                && !facts.snapshot().node(open.machine()).online()
+                && reader.deadline(open) > reader.minute();
+    }
+
     /// Whether a suspicion keeps the update from a machine, while the unit shows only an operator's restraint, or that
     /// one node defers its commands.
     boolean hidesSuspicion() {

@@ -2,14 +2,17 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.planner.progress.ServerStates;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.RolloutId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -142,6 +145,38 @@ class ServerStatesTest extends FleetStory {
 
         assertThat(states()).containsExactly("FAILED", "WAITING");
         assertThat(of("web-2").cause()).isEqualTo("OFFLINE");
+    }
+
+    @Test
+    void partnersStayPlannedDuringAnOrdinaryRestartButNotOnceItIsOverdue() {
+        strategy = Strategy.CUMULATIVE;
+        create();
+        cluster("sql", 3);
+        group("web", 2);
+        settle();
+        for (String machine : List.of("sql-1", "web-1")) {
+            answer(machine, Outcome.PROGRESS, null);
+            switchOff(machine);
+        }
+        settle();
+        assertThat(states()).containsExactly("INSTALLING", "PLANNED", "PLANNED", "INSTALLING", "PLANNED");
+
+        settle(Duration.ofHours(12));
+        assertThat(states()).containsOnly("WAITING");
+    }
+
+    @Test
+    void productWithoutAPilotWaitsForTheDecisionThatAnotherProductsPilotAwaits() {
+        releases.removeIf(release -> release.kb().equals(HOTPATCH));
+        release("2024-11-12", Release.Kind.HOTPATCH, "KB9000011");
+        createRings();
+        older("late-old", null);
+        settle(Duration.ofDays(1));
+
+        assertThat(of("test-1").cause()).isEqualTo("DECISION");
+        assertThat(of("late-old").state()).isEqualTo("WAITING");
+        assertThat(reason("late-old"))
+                .isEqualTo("waits for the pilot test-1: the catalogue has no hotpatch for 2025-02");
     }
 
     private List<String> states() {
