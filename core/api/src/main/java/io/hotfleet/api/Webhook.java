@@ -7,8 +7,12 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /// A webhook of a live fleet.
+///
+/// @param failing the delivery that was tried last, if it has failed; only in a list
 public record Webhook(
-        String webhook, @Schema(ref = "Target") Receiver target) {
+        String webhook,
+        @Schema(ref = "Target") Receiver target,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Delivery failing) {
 
     /// Whom it calls, and how. It has the names of secrets, never their values.
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -61,9 +61,10 @@ final class InventoryService {
             NaturalPage<MachineRow> found = new NaturalPage<>(request, query.descending());
             FixFilter fix = query.lacks == null ? null : reader.lacking(query.lacks);
             Set<String> inState = query.state == null ? null : reader.namesIn(query.state);
+            Predicate<MachineRow> wanted = query.search == null ? filter : filter.and(reader.search(query.search));
             reader.forEach((row, _, _) -> {
                 boolean hasState = inState == null || inState.contains(row.machine());
-                if (hasState && (fix == null || fix.mayLack(row)) && filter.test(row)) {
+                if (hasState && (fix == null || fix.mayLack(row)) && wanted.test(row)) {
                     found.add(query.key(row), row.machine(), row);
                 }
             });

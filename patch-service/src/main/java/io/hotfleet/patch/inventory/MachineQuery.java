@@ -14,7 +14,6 @@ import io.hotfleet.rest.Parameters;
 import io.hotfleet.windows.MachineRole;
 import jakarta.ws.rs.QueryParam;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -30,7 +29,9 @@ final class MachineQuery {
     private static final int KEY_CHARACTERS_MAX = 255;
 
     @QueryParam("search")
-    @Parameter(description = "Part of the name of the machine or of its cluster")
+    @Parameter(
+            description =
+                    "Part of the name of the machine or of its cluster, a pattern for either such as web*, or the name of its host")
     @Nullable
     String search;
 
@@ -183,7 +184,6 @@ final class MachineQuery {
                             AgentCounts.REPORT_ONLY,
                             AgentCounts.SELF_TEST_FAILED));
         }
-        String part = search == null ? "" : search.strip().toLowerCase(Locale.ROOT);
         String wantedRole = role == null ? null : MachineRole.named(role);
         return row -> is(status, row.status())
                 && is(compliance, row.compliance())
@@ -207,8 +207,7 @@ final class MachineQuery {
                 && is(kb, Objects.requireNonNullElse(row.kb(), UNKNOWN))
                 && is(product, row.product())
                 && is(cluster, row.cluster())
-                && (ring == null || Names.same(ring, row.ring()))
-                && (part.isEmpty() || contains(row.machine(), part) || contains(row.cluster(), part));
+                && (ring == null || Names.same(ring, row.ring()));
     }
 
     boolean descending() {
@@ -249,9 +248,5 @@ final class MachineQuery {
 
     private static boolean is(@Nullable String wanted, @Nullable String value) {
         return wanted == null || wanted.equalsIgnoreCase(value);
-    }
-
-    private static boolean contains(@Nullable String text, String part) {
-        return text != null && text.toLowerCase(Locale.ROOT).contains(part);
     }
 }

@@ -170,6 +170,10 @@ final class MachineReader {
                         in.fleet());
     }
 
+    MachineSearch search(String typed) {
+        return new MachineSearch(typed, topology);
+    }
+
     FixFilter lacking(String fix) {
         return new FixFilter(fix, in.fleets().plan(in.sql(), in.row()), in.minute());
     }

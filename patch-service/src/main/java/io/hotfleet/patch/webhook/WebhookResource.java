@@ -1,6 +1,7 @@
 package io.hotfleet.patch.webhook;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.api.Delivery;
 import io.hotfleet.api.Webhook;
 import io.hotfleet.api.WebhookProbe;
 import io.hotfleet.patch.fleet.LiveFleets;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -39,6 +41,7 @@ class WebhookResource {
 
     private static final Duration PROBE_TIME_MAX = Duration.ofSeconds(55);
 
+    private final LiveFleets fleets;
     private final Secrets secrets;
     private final List<String> hosts;
     private final ObjectMapper json;
@@ -46,6 +49,7 @@ class WebhookResource {
     private final Endpoints endpoints;
 
     WebhookResource(LiveFleets fleets, Endpoints endpoints, Secrets secrets, ObjectMapper json, WebhookConfig config) {
+        this.fleets = fleets;
         this.hosts = config.hosts();
         this.secrets = secrets;
         this.json = json;
@@ -56,7 +60,9 @@ class WebhookResource {
     @GET
     @Operation(summary = "List the webhooks, ordered by name")
     public Page<Webhook> list(@PathParam("fleet") FleetId fleet, @BeanParam PageRequest page) {
-        return Page.within(store.all(fleet), page, one -> one.key.name()).map(one -> view(one.key.name(), target(one)));
+        Map<String, Delivery> failing = fleets.read(fleet, in -> new DeliveryTables(in).failing());
+        return Page.within(store.all(fleet), page, one -> one.key.name())
+                .map(one -> view(one.key.name(), target(one), failing.get(one.key.name())));
     }
 
     @PUT
@@ -87,7 +93,7 @@ class WebhookResource {
             stored.pausedUntil = Instant.EPOCH;
             stored.gone = false;
         });
-        return view(name, target);
+        return view(name, target, null);
     }
 
     @DELETE
@@ -136,8 +142,8 @@ class WebhookResource {
         }
     }
 
-    private Webhook view(String name, Target target) {
-        return new Webhook(name, json.convertValue(target, Webhook.Receiver.class));
+    private Webhook view(String name, Target target, Delivery failing) {
+        return new Webhook(name, json.convertValue(target, Webhook.Receiver.class), failing);
     }
 
     private Target target(StoredWebhook stored) {

@@ -59,11 +59,22 @@ class InventoryTest extends LiveTest {
                 group(Facts.passing().with(Fact.VBS, "off"), List.of("novbs")));
     }
 
+    @Test
+    void searchFindsTheGuestsOfAHostThatIsNoMachineOfTheFleet() {
+        Api.post(fleet.path("/machine-edits"), "{\"machines\": [\"cu\", \"late\"], \"runsOn\": \"esx01.corp.example\"}")
+                .ok();
+
+        assertThat(Api.get(fleet.path("/inventory?search=ESX01")).get("items").findValuesAsText("machine"))
+                .containsExactly("cu", "late");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "'', app-1 APP-2 app-10 cu late new novbs sql-1 sql-2",
         "search=aPp, app-1 APP-2 app-10",
         "search=-1&order=DESCENDING, sql-1 app-10 app-1",
+        "search=app-1*, app-1 app-10",
+        "search=*-2, APP-2 sql-2",
         "status=ELIGIBLE, app-1 APP-2 app-10 late sql-1 sql-2",
         "status=BLOCKED, cu novbs",
         "status=UNKNOWN, new",

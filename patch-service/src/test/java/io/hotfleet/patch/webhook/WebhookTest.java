@@ -48,10 +48,13 @@ class WebhookTest extends DeliveryTest {
 
         JsonNode dead = Api.get(fleet.path("/deliveries?state=DEAD")).at("/items/0");
         assertThat(dead.path("error").asText()).endsWith("returned status 500");
+        assertThat(Api.get(fleet.path("/webhooks")).at("/items/0/failing")).isEqualTo(dead);
         Api.post(fleet.path("/deliveries/" + dead.get("delivery") + "/retry"), "")
                 .ok();
         dispatch(1);
         assertThat(states()).containsExactly("DELIVERED");
+        assertThat(Api.get(fleet.path("/webhooks")).at("/items/0").has("failing"))
+                .isFalse();
     }
 
     /// "HTTP 1.1 Web Hooks" of CloudEvents, section 2.2: no request of any kind before the time of `Retry-After`.
