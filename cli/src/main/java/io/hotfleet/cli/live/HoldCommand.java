@@ -101,7 +101,9 @@ public final class HoldCommand {
                 return freeze(deployment.fleet(option.orFirstOfTwo(arguments)), from);
             }
             String name = name(arguments.getLast());
-            Instant end = until == null ? null : TimeArgument.end(until, Instant.now(), ZoneId.systemDefault());
+            FleetApi fleet = deployment.fleet(option.orFirstOfTwo(arguments));
+            Instant end =
+                    until == null ? null : TimeArgument.end(until, fleet.view().at(), ZoneId.systemDefault());
             ObjectNode body = object().put("reason", Objects.requireNonNullElse(reason, arguments.getLast()))
                     .put("until", end == null ? null : end.toString())
                     .put("ring", ring)
@@ -111,7 +113,6 @@ public final class HoldCommand {
             if (letRingsContinue) {
                 body.put("letRingsContinue", true);
             }
-            FleetApi fleet = deployment.fleet(option.orFirstOfTwo(arguments));
             if (!replace
                     && fleet.list("/holds", FleetHold.class).items().stream()
                             .anyMatch(old -> isOther(old, name, end))) {

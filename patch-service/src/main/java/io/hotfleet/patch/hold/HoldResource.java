@@ -56,7 +56,7 @@ class HoldResource {
             summary = "Place a hold on a fleet, or on a ring, cluster, role or machine",
             description =
                     "The machines that it covers get no command and no slot, and commands whose installer has not begun are"
-                            + " withdrawn. cluster may also name a stand-alone machine. until is in real time, even if the fleet has its own clock."
+                            + " withdrawn. cluster may also name a stand-alone machine. until is a time of the fleet's clock, which only a simulation sets apart from real time."
                             + " A hold on one machine lets its cluster peers go on. With from and to it is a freeze of the fleet or a ring, which the policy lists.")
     public FleetHold place(@PathParam("fleet") FleetId fleet, @PathParam("hold") String name, @NotNull HoldBody body) {
         return fleets.change(

@@ -37,7 +37,8 @@ record FleetActivity(FleetId id, String revision, long minute, int units, boolea
               l.steps_until is null and (
                 exists (select from pending_report where fleet = l.fleet offset 0)
                 or exists (select from restored_machine where fleet = l.fleet and reported offset 0)
-                or exists (select from hold where fleet = l.fleet and until <= $1 offset 0)
+                or exists (select from hold where fleet = l.fleet
+                  and until <= to_timestamp((l.fleet_ms + ($2::bigint - l.real_ms) * l.factor) / 1000) offset 0)
                 or coalesce(l.alert_heartbeat_due <= $1, false)
                 or l.heartbeat_seconds is not null
                   and (h.late and not l.simulated or exists (select from heartbeat where fleet = l.fleet and back offset 0))),

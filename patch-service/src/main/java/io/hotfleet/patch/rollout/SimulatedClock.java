@@ -66,7 +66,7 @@ record SimulatedClock(LiveTransaction in) {
         NextChange next = NextChange.of(in.context());
         long soakEnds = next.usefulSoakEnd();
         boolean paused = new PauseTables(in.sql(), in.fleet()).find().isPresent();
-        long due = work.getInteger(1) == null ? Minutes.NEVER : work.getInteger(1);
+        long due = Math.min(work.getInteger(1) == null ? Minutes.NEVER : work.getInteger(1), next.holdEnd());
         // Stop after an installation, so that a crash is reported before the cluster's next node is due.
         long crashed = work.getInteger(4) == null ? 0 : work.getInteger(4) + CRASH_MINUTES;
         due = crashed > minute ? Math.min(due, crashed) : due;

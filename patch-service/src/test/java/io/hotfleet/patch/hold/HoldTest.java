@@ -9,7 +9,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -33,13 +32,7 @@ class HoldTest extends LiveTest {
 
         Api.put(
                         fleet.path("/holds/accounts"),
-                        Map.of(
-                                "cluster",
-                                "SQL",
-                                "reason",
-                                "annual accounts",
-                                "until",
-                                clock.instant().plusSeconds(600).toString()))
+                        Map.of("cluster", "SQL", "reason", "annual accounts", "until", "2025-01-14T19:10:00Z"))
                 .ok();
 
         assertThat(told(Duration.ZERO)).containsExactly("files-1");
@@ -138,17 +131,28 @@ class HoldTest extends LiveTest {
     }
 
     @Test
-    void anEndInThePastNamesBothClocks() {
+    void anEndInThePastNamesTheFleetsClock() {
         inJanuary("{}").cluster("sql", 2, "null");
 
-        JsonNode problem = Api.put(fleet.path("/holds/h"), Map.of("until", "2025-01-20T00:00:00Z", "reason", "r"))
+        JsonNode problem = Api.put(fleet.path("/holds/h"), Map.of("until", "2025-01-10T00:00:00Z", "reason", "r"))
                 .body();
 
         assertThat(problem.at("/errors/0/detail").asText())
-                .isEqualTo(
-                        "2025-01-20T00:00:00Z is in the past; holds use real time, which is now %s, not the fleet's"
-                                + " clock, which shows 2025-01-14T19:00:00Z",
-                        clock.instant().truncatedTo(ChronoUnit.SECONDS));
+                .isEqualTo("2025-01-10T00:00:00Z is in the past; the fleet's clock shows 2025-01-14T19:00:00Z");
+    }
+
+    @Test
+    void aHoldEndsWhenTheFleetsClockSkipsPastItsEnd() {
+        inJanuary("{}").cluster("sql", 2, "null");
+        Api.put(fleet.path("/holds/h"), Map.of("until", "2025-01-21T19:00:00Z", "reason", "r"))
+                .ok();
+
+        fleet.skip(Duration.ofDays(6));
+        assertThat(told(Duration.ZERO)).isEmpty();
+        assertThat(fleet.rollouts().at("/0/waitingFor/until").asText()).isEqualTo("2025-01-21T19:00:00Z");
+
+        fleet.skip(Duration.ofDays(1));
+        assertThat(told(Duration.ZERO)).containsExactly("sql-1");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.hotfleet.rest.FleetId;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,10 +58,11 @@ class IdleFleetTest extends LiveTest {
 
     @Test
     void holdAndItsExpiryActInTheNextTick() {
-        fleet = webServer();
+        fleet = new LiveFleetDriver(FLEET.replace("\"factor\": 0", "\"factor\": 1")).machines(null, List.of("web"));
+        fleet.beat("web");
         ticks();
-        String hold = "{\"reason\": \"audit\", \"until\": \"%s\"}"
-                .formatted(clock.instant().plusSeconds(2));
+        Instant now = Instant.parse(Api.get(fleet.path("")).path("at").asText());
+        String hold = "{\"reason\": \"audit\", \"until\": \"%s\"}".formatted(now.plusSeconds(2));
         assertThat(Api.put(fleet.path("/holds/audit"), hold).status()).isIn(200, 201);
         tick();
         assertThat(fleet.open()).isEmpty();

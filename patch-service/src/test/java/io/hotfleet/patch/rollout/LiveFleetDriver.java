@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.patch.fleet.HeartbeatWriter;
+import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.patch.testing.Seeds;
+import io.hotfleet.rest.FleetId;
 import io.quarkus.arc.Arc;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -58,6 +61,12 @@ public final class LiveFleetDriver {
 
     public String path(String below) {
         return "fleets/" + id + below;
+    }
+
+    /// Moves the fleet's clock ahead while no real time passes.
+    public void skip(Duration time) {
+        Arc.container().instance(LiveFleets.class).get().run(new FleetId(id), in -> in.sql()
+                .write("update live_fleet set fleet_ms = fleet_ms + $2 where fleet = $1", in.fleet(), time.toMillis()));
     }
 
     /// The product and the update of the machines that are registered from now on.

@@ -66,7 +66,6 @@ final class RestFleetUnderTest implements FleetUnderTest {
     private final List<Release> imported = new ArrayList<>();
     private final MovableClock clock = bean(MovableClock.class);
     private final LiveFleetDriver driver;
-    private long holdsEndMs;
     private long term = bean(Terms.class).begin("test");
 
     RestFleetUnderTest(FleetDefinition definition, List<Release> releases, Instant start) {
@@ -94,17 +93,13 @@ final class RestFleetUnderTest implements FleetUnderTest {
     }
 
     /// All tests share the service's clock, and its signing certificates last three years. So it moves only until
-    /// every slot and hold has ended, and the fleet's own clock skips the rest.
+    /// every slot has ended, and the fleet's own clock skips the rest.
     @Override
     public void move(Duration time) {
-        long real = Math.min(time.toMillis(), Math.max(2 * LEASE.toMillis(), holdsEndMs - clock.millis()));
+        long real = Math.min(time.toMillis(), 2 * LEASE.toMillis());
         clock.move(Duration.ofMillis(real));
         if (real < time.toMillis()) {
-            fleets.run(new FleetId(driver.id()), in -> in.sql()
-                    .write(
-                            "update live_fleet set fleet_ms = fleet_ms + $2 where fleet = $1",
-                            in.fleet(),
-                            time.toMillis() - real));
+            driver.skip(time.minusMillis(real));
         }
     }
 
@@ -218,13 +213,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
 
     @Override
     public void hold(FleetHold hold) {
-        String until = null;
-        if (hold.until() != null) {
-            long endMs = clock.millis()
-                    + Duration.between(hold.since(), hold.until()).toMillis();
-            holdsEndMs = Math.max(holdsEndMs, endMs);
-            until = Instant.ofEpochMilli(endMs).toString();
-        }
+        String until = hold.until() == null ? null : hold.until().toString();
         put(
                 "/holds/" + hold.hold(),
                 json.createObjectNode()

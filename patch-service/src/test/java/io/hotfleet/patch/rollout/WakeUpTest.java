@@ -7,7 +7,6 @@ import io.hotfleet.postgres.Database;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,8 +61,7 @@ class WakeUpTest extends OwnCatalogueTest {
     @Test
     void aRolloutSaysWhenItsHoldEnds() {
         inFebruary("'strategy': 'CUMULATIVE'").machines(null, List.of("a"));
-        String until = clock.instant().plus(3, ChronoUnit.HOURS).toString();
-        Api.put(fleet.path("/holds/h"), Map.of("reason", "freeze", "until", until))
+        Api.put(fleet.path("/holds/h"), Map.of("reason", "freeze", "until", "2025-02-12T15:00:00Z"))
                 .ok();
         settle(Duration.ZERO);
 

@@ -78,7 +78,7 @@ public final class Holds {
     /// Lets an open-ended hold run out after the grace time. A repeated call does not extend it.
     public void release(String name, Message cause, Duration grace) {
         find(name).filter(hold -> hold.until() == null).ifPresent(hold -> {
-            Instant end = in.real().plus(grace);
+            Instant end = in.fleetTimeAfter(grace);
             if (grace.isZero()) {
                 lift(name);
             } else {

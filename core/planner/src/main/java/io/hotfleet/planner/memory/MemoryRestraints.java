@@ -134,9 +134,9 @@ final class MemoryRestraints implements HoldStore {
     }
 
     @Override
-    public void expire(Instant real, boolean heartbeats, long minute) {
+    public void expire(Instant real, Instant fleetTime, boolean heartbeats, long minute) {
         boolean holdEnded = holds.values()
-                .removeIf(hold -> hold.until() != null && !hold.until().isAfter(real));
+                .removeIf(hold -> hold.until() != null && !hold.until().isAfter(fleetTime));
         boolean slotEnded = heartbeats && slots.expire(slot -> hasExpired(slot, real));
         if (holdEnded || slotEnded) {
             wake(minute);

@@ -184,9 +184,7 @@ public final class StateCopy {
                 .clock()
                 .at(original.real())
                 .plus(original.live().clock().lasting(Duration.between(original.real(), real)));
-        restraints
-                .holds()
-                .forEach(hold -> holds.add(hold.until() == null ? hold : hold.ending(inFleetTime.apply(hold.until()))));
+        holds.addAll(restraints.holds());
         state.restraints().approved().addAll(restraints.approved());
         restraints.slots().forEach((unit, slot) -> state.slots()
                 .put(

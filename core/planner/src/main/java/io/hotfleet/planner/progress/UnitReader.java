@@ -238,9 +238,7 @@ public record UnitReader(LiveView in, RolloutGates gates) {
                 Stream.concat(
                                 facts.restraints().holds().stream().filter(hold -> hold.covers(unit, in.policy())),
                                 unit.members().stream().flatMap(member -> holdsOnGuests(facts, member)))
-                        .mapToLong(hold -> hold.until() == null
-                                ? Minutes.NEVER
-                                : in.live().clock().minute(hold.until()))
+                        .mapToLong(hold -> hold.until() == null ? Minutes.NEVER : Minutes.of(hold.until()))
                         .max()
                         .orElse(Minutes.NEVER);
             case WITHDRAWN_COMMAND ->

@@ -103,7 +103,7 @@ public final class PolicyChange {
         List<InvalidInput.Violation> violations = in.holds().all().stream()
                 .filter(hold ->
                         hold.ring() != null && Names.find(lost, hold.ring()).isPresent())
-                .filter(hold -> hold.until() == null || hold.until().isAfter(in.real()))
+                .filter(hold -> hold.until() == null || hold.until().isAfter(in.fleetTime()))
                 .map(hold -> new InvalidInput.Violation(
                         where,
                         ("the hold %s is for the ring '%s', which this change renames or removes. Pause the fleet and lift"

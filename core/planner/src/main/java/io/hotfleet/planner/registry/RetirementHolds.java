@@ -16,6 +16,7 @@ import io.hotfleet.planner.state.Patience;
 import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -36,10 +37,11 @@ record RetirementHolds(FleetTransaction in, FleetModel model, UnitSnapshot unit,
     /// @throws ActionRefused if the fleet has no room for the holds
     void place() {
         SortedSet<Integer> partners = partners();
-        Instant end = partners.isEmpty() ? in.real() : restartEnds();
-        if (!end.isAfter(in.real())) {
+        Instant realEnd = partners.isEmpty() ? in.real() : restartEnds();
+        if (!realEnd.isAfter(in.real())) {
             return;
         }
+        Instant end = in.fleetTimeAfter(Duration.between(in.real(), realEnd));
         Holds holds = new Holds(in);
         for (int number : partners) {
             Unit partner = Objects.requireNonNull(model.topology().unit(number));

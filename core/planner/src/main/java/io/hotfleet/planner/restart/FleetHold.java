@@ -18,8 +18,8 @@ import java.time.Instant;
 ///
 /// @param cluster or a stand-alone machine
 /// @param role of any machine of the unit
-/// @param since real time, as `until`
-/// @param until null: until somebody lifts it
+/// @param since real time
+/// @param until on the fleet's clock; null: until somebody lifts it
 /// @param machine the only machine that it covers; its cluster peers go on. Null for all
 /// @param message the reason as a code; null if a user has written it
 /// @param letRingsContinue whether later rings may open without its machines, unless those are pilots

@@ -87,7 +87,9 @@ public record FleetRound(LiveContext in, FleetMemory memory, int unitsMax) {
     private Turn run(Duration tick, Decides decides) {
         long late = Math.max(1, in.live().clock().minutesIn(Duration.ofNanos(tick.toNanos() * ROUNDS_LATE_MAX)));
         Supplier<List<Rollout>> stored = in.state().rollouts().all();
-        in.state().restraints().expire(in.real(), in.live().heartbeatSeconds() != null, in.minute());
+        in.state()
+                .restraints()
+                .expire(in.real(), in.live().clock().at(in.real()), in.live().heartbeatSeconds() != null, in.minute());
         memory.followReports(in);
         memory.wakeIfCatalogueChanged(in);
         if (memory.promotePilots(in, stored)) {

@@ -137,11 +137,11 @@ public record NextChange(LiveContext in, List<Rollout> rollouts) {
                 .orElse(Minutes.NEVER);
     }
 
-    private long holdEnd() {
+    public long holdEnd() {
         return restraints().holds().stream()
                 .map(FleetHold::until)
                 .filter(Objects::nonNull)
-                .mapToLong(until -> ahead(Minutes.notBefore(in.live().clock().at(until))))
+                .mapToLong(until -> ahead(Minutes.notBefore(until)))
                 .min()
                 .orElse(Minutes.NEVER);
     }

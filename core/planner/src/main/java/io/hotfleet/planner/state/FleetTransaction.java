@@ -1,6 +1,7 @@
 package io.hotfleet.planner.state;
 
 import io.hotfleet.planner.topology.FleetModel;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,6 +17,16 @@ public interface FleetTransaction {
 
     /// The fleet's time at the instant [#real].
     long minute();
+
+    /// The same, more exactly. Holds end by this clock.
+    default Instant fleetTime() {
+        return live().clock().at(real());
+    }
+
+    /// What the fleet's clock shows after a span that has to last in real time.
+    default Instant fleetTimeAfter(Duration realSpan) {
+        return fleetTime().plus(live().clock().lasting(realSpan));
+    }
 
     /// Call it before the first change of the members or the policy.
     FleetModel model();

@@ -13,8 +13,9 @@ public interface RestraintStore extends StateReader.RestraintReader {
     /// Removes expired holds, and expired slots whose machine has been seen since, and then calls [#wake]. An agent's
     /// slot also waits for [io.hotfleet.planner.restart.RestartSlot#CONTACT_BEFORE_EXPIRY].
     ///
+    /// @param fleetTime ends holds, whereas slots end in real time
     /// @param heartbeats whether machines that are down are noticed; otherwise slots stay
-    void expire(Instant real, boolean heartbeats, long minute);
+    void expire(Instant real, Instant fleetTime, boolean heartbeats, long minute);
 
     /// Wakes the units that are held or have a command.
     void wake(long minute);

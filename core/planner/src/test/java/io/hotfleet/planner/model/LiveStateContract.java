@@ -499,7 +499,7 @@ public abstract class LiveStateContract {
     }
 
     private Restraints afterExpiry() {
-        run(in -> in.state().restraints().expire(in.real(), true, now));
+        run(in -> in.state().restraints().expire(in.real(), in.live().clock().at(in.real()), true, now));
         return fleet.with(LiveStateContract::restraints);
     }
 

@@ -1,7 +1,6 @@
 package io.hotfleet.patch.fleet.edit;
 
 import io.hotfleet.domain.apply.ChangePreview;
-import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.declaration.DeclarationPlanner;
 import io.hotfleet.planner.ahead.FleetChange;
 import io.hotfleet.rest.CurrentCaller;
@@ -28,10 +27,8 @@ import org.jspecify.annotations.NullMarked;
 class ChangePreviewResource {
     private final DeclarationPlanner plans;
     private final CurrentCaller caller;
-    private final LiveFleets fleets;
 
-    ChangePreviewResource(DeclarationPlanner plans, CurrentCaller caller, LiveFleets fleets) {
-        this.fleets = fleets;
+    ChangePreviewResource(DeclarationPlanner plans, CurrentCaller caller) {
         this.plans = plans;
         this.caller = caller;
     }
@@ -43,7 +40,7 @@ class ChangePreviewResource {
                     "It lists the old and new values, and compares the plans without and with the change, for the releases up to next month's. An invalid change gets the error of its own operation.")
     public ChangePreview preview(
             @PathParam("fleet") FleetId fleet, @RestQuery boolean withoutPlans, @NotNull ProposedChange change) {
-        FleetChange proposed = change.toChange(caller.get().subject(), hold -> fleets.read(fleet, hold::onClockOf));
+        FleetChange proposed = change.toChange(caller.get().subject());
         return withoutPlans ? plans.unplanned(fleet, proposed) : plans.preview(fleet, proposed, caller.hasLeft());
     }
 }

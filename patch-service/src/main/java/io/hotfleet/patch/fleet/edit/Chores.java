@@ -202,7 +202,7 @@ record Chores(FleetTransaction in, FleetPlan plan) {
                         ProblemType.LIMIT_REACHED,
                         "A fleet can have at most %,d holds. Hold a ring instead.".formatted(Holds.HOLDS_MAX));
             }
-            Instant end = Minutes.instant(freezes.endOfNext(window, unit.ring(), Minutes.of(in.real())));
+            Instant end = Minutes.instant(freezes.endOfNext(window, unit.ring(), in.minute()));
             FleetHold hold = holds.find(name)
                     .filter(earlier -> machine.equals(earlier.machine())
                             && (earlier.until() == null || !earlier.until().isBefore(end)))

@@ -1,9 +1,7 @@
 package io.hotfleet.patch.fleet.edit;
 
 import io.hotfleet.domain.fleet.Freeze;
-import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.Freezes;
-import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.restart.FleetHold;
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A hold or a freeze. Without ring, cluster, role and machine it is for the whole fleet.
 ///
-/// @param until real time; null for until it is lifted
+/// @param until on the fleet's clock; null for until it is lifted
 @NullMarked
 @JsonBody
 public record HoldBody(
@@ -83,7 +81,7 @@ public record HoldBody(
         if (exceptMachine != null) {
             HoldErrors.checkException(hold, in.model());
         }
-        if (until != null && !until.isAfter(in.real())) {
+        if (until != null && !until.isAfter(in.fleetTime())) {
             throw HoldErrors.inThePast(until, in);
         }
         if (!holds.coversSomething(hold)) {
@@ -96,19 +94,6 @@ public record HoldBody(
         }
         holds.place(hold, by);
         return hold;
-    }
-
-    /// For a preview's copy, whose real time is the fleet's.
-    public HoldBody onClockOf(LiveTransaction in) {
-        if (until == null) {
-            return this;
-        }
-        if (!until.isAfter(in.real())) {
-            throw HoldErrors.inThePast(until, in);
-        }
-        Instant end =
-                Minutes.instant(Math.max(in.minute() + 1, in.live().clock().minute(until)));
-        return new HoldBody(ring, cluster, role, reason, end, machine, from, to, letRingsContinue, exceptMachine);
     }
 
     private FleetHold freeze(Freezes freezes, String name) {

@@ -3,7 +3,6 @@ package io.hotfleet.patch.fleet.edit;
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.Spelling;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.state.FleetTransaction;
@@ -27,14 +26,11 @@ final class HoldErrors {
 
     private HoldErrors() {}
 
-    /// Holds end in real time, which surprises the user of a fleet whose own clock is elsewhere.
     static ProblemException inThePast(Instant until, FleetTransaction in) {
-        String detail = "%s is in the past; holds use real time, which is now %s"
-                .formatted(until, in.real().truncatedTo(ChronoUnit.SECONDS));
-        if (Math.abs(in.minute() - Minutes.of(in.real())) > 1) {
-            detail += ", not the fleet's clock, which shows " + Minutes.instant(in.minute());
-        }
-        return ProblemException.invalid("/until", detail);
+        return ProblemException.invalid(
+                "/until",
+                "%s is in the past; the fleet's clock shows %s"
+                        .formatted(until, in.fleetTime().truncatedTo(ChronoUnit.SECONDS)));
     }
 
     /// Names each of ring, cluster and role that the fleet lacks; if it has all of them, their combination.

@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -151,8 +150,8 @@ record ProposedChange(
     }
 
     /// @throws ProblemException if a field is missing. An edit finds that out when it is applied
-    FleetChange toChange(String caller, UnaryOperator<HoldBody> onFleetClock) {
-        FleetChange first = firstChange(caller, onFleetClock);
+    FleetChange toChange(String caller) {
+        FleetChange first = firstChange(caller);
         return then == null
                 ? first
                 : new FleetChange.Sequence(
@@ -160,7 +159,7 @@ record ProposedChange(
                                 .toList());
     }
 
-    private FleetChange firstChange(String caller, UnaryOperator<HoldBody> onFleetClock) {
+    private FleetChange firstChange(String caller) {
         return switch (action) {
             case SET_POLICY ->
                 chore(chores ->
@@ -184,7 +183,7 @@ record ProposedChange(
             case ADD_FREEZE ->
                 chore(chores -> new Freezes(chores.in(), chores.plan().definition()).add(needed(freeze, "/freeze")));
             case PLACE_HOLD -> {
-                HoldBody body = onFleetClock.apply(needed(hold, "/hold"));
+                HoldBody body = needed(hold, "/hold");
                 yield chore(
                         chores -> body.place(chores.in(), chores.plan().definition(), needed(name, "/name"), caller));
             }

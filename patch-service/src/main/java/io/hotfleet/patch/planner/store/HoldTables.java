@@ -46,7 +46,7 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
             on conflict (fleet, rollout) do update set reference = $3, approved_by = $5""";
     private static final String REVOKE = "delete from approval where fleet = $1 and rollout = $2";
     private static final String EXPIRE = """
-            with holds as (delete from hold where fleet = $1 and until <= $2 returning 1),
+            with holds as (delete from hold where fleet = $1 and until <= $6 returning 1),
               slots as (
                 delete from slot s where fleet = $1 and until <= $2 and $3 and until < (
                   select to_timestamp(h.seen_ms / 1000.0) from machine m join heartbeat h using (fleet, machine)
@@ -194,11 +194,18 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
 
     /// Also holds the fleet if Alertmanager's heartbeat is overdue.
     @Override
-    public void expire(Instant real, boolean heartbeats, long minute) {
+    public void expire(Instant real, Instant fleetTime, boolean heartbeats, long minute) {
         BooleanSupplier missed = new AlertHeartbeatTables(transaction, fleet).takeMissed(real);
         long contactMs = RestartSlot.CONTACT_BEFORE_EXPIRY.toMillis();
         if (transaction
-                        .rows(EXPIRE, fleet, Sql.time(real), heartbeats, RestartSlot.AGENT, contactMs)
+                        .rows(
+                                EXPIRE,
+                                fleet,
+                                Sql.time(real),
+                                heartbeats,
+                                RestartSlot.AGENT,
+                                contactMs,
+                                Sql.time(fleetTime))
                         .size()
                 > 0) {
             wake(minute);
