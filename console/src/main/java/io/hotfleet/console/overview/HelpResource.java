@@ -19,7 +19,15 @@ class HelpResource {
 
     /// The pages that users of the console need most, in the manual's order.
     static final List<String> MANUAL_PAGES = List.of(
-            "README", "first-rollout", "clusters", "console", "chores", "bad-update", "troubleshooting", "gates");
+            "README",
+            "first-rollout",
+            "questions",
+            "clusters",
+            "console",
+            "chores",
+            "bad-update",
+            "troubleshooting",
+            "gates");
 
     record Help(List<String> terms, List<String> manualPages) implements TemplateInstance {}
 

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.console.overview.ManualPage.Section;
 import io.hotfleet.console.overview.ManualSearch.Hit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Searches the real manual.
@@ -55,9 +59,30 @@ class ManualSearchTest {
     }
 
     @Test
-    void everyWordMustOccur() {
-        assertThat(SEARCH.find("freeze qqq").hits()).isEmpty();
+    void anUnknownWordOrPunctuationDoesNotHideTheAnswer() {
+        assertThat(SEARCH.find("freezes? qqq (*").hits())
+                .isEqualTo(SEARCH.find("freeze").hits());
+        assertThat(SEARCH.find("qqq").hits()).isEmpty();
         assertThat(SEARCH.find(" \" ").hits()).isEmpty();
+    }
+
+    @Test
+    void mostQuestionsOfANewcomerHaveTheirAnswerAmongTheFirstThreeHits() throws IOException {
+        List<String> questions = Files.readAllLines(Path.of("src/test/resources/newcomer-questions.txt")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
+
+        assertThat(questions).hasSize(20);
+        assertThat(questions).filteredOn(line -> !isAnswered(line)).hasSizeLessThanOrEqualTo(4);
+    }
+
+    private static boolean isAnswered(String line) {
+        String[] questionAndAnswers = line.split(" => ", -1);
+        List<String> answers = List.of(questionAndAnswers[1].split(" ", -1));
+        return SEARCH.find(questionAndAnswers[0]).hits().stream()
+                .limit(3)
+                .map(hit -> hit.address().substring(ManualPage.ROOT.length() + 1))
+                .anyMatch(section -> answers.contains(section) || answers.contains(section.split("#", -1)[0]));
     }
 
     @Test

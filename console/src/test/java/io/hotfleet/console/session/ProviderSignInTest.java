@@ -166,9 +166,9 @@ class ProviderSignInTest {
                 .then()
                 .statusCode(200)
                 .body(containsString("<a href=\"/help/manual/schedules.md#freezes\">"));
-        get("/help/manual/search?q=%22%3E%3Cb%3Eqqq")
+        get("/help/manual/search?q=%22%3E%3Cqqq%3E")
                 .then()
-                .body(containsString("&quot;&gt;&lt;b&gt;qqq"), containsString("No section contains"));
+                .body(containsString("&quot;&gt;&lt;qqq&gt;"), containsString("No section contains"));
         get("/help/manual/search").then().statusCode(200);
     }
 
