@@ -3,6 +3,7 @@ package io.hotfleet.console.administration;
 import io.hotfleet.api.Counts;
 import io.hotfleet.api.Delivery;
 import io.hotfleet.api.Webhook;
+import io.hotfleet.api.WebhookProbe;
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
@@ -37,6 +38,12 @@ interface AdministeredPatch extends Administered {
     @PUT
     @Path("fleets/{fleet}/webhooks/{webhook}")
     void putWebhook(@PathParam("fleet") String fleet, @PathParam("webhook") String webhook, Webhook.Receiver target);
+
+    /// A receiver that does not respond takes a minute to fail.
+    @GET
+    @Path("fleets/{fleet}/webhooks/{webhook}/probe")
+    @Repeated(service = "patch-service", wholeFleet = true)
+    WebhookProbe probeWebhook(@PathParam("fleet") String fleet, @PathParam("webhook") String webhook);
 
     @DELETE
     @Path("fleets/{fleet}/webhooks/{webhook}")

@@ -2,6 +2,7 @@ package io.hotfleet.console.administration;
 
 import io.hotfleet.api.Delivery;
 import io.hotfleet.api.Webhook;
+import io.hotfleet.api.WebhookProbe;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.Mistake;
 import io.hotfleet.console.session.Viewer;
@@ -18,6 +19,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
@@ -40,16 +42,40 @@ class WebhookResource {
 
     /// @param webhooks none but for administrators
     /// @param state null for any
-    record WebhookList(String fleet, List<Webhook> webhooks, String state, Page<Delivery> page)
+    /// @param edited the webhook that the form shows; null for a new one
+    /// @param tested null unless a test was requested
+    record WebhookList(
+            String fleet,
+            List<Webhook> webhooks,
+            String state,
+            Page<Delivery> page,
+            Webhook edited,
+            WebhookProbe tested)
             implements TemplateInstance {}
 
     @GET
-    public TemplateInstance list(@PathParam("fleet") String fleet, @RestQuery String state, @RestQuery String after) {
+    public TemplateInstance list(
+            @PathParam("fleet") String fleet,
+            @RestQuery String state,
+            @RestQuery String after,
+            @RestQuery String edit,
+            @RestQuery String test) {
+        List<Webhook> webhooks = viewer.administers() ? patch.webhooks(fleet).items() : List.of();
         return new WebhookList(
                 fleet,
-                viewer.administers() ? patch.webhooks(fleet).items() : List.of(),
+                webhooks,
                 state,
-                patch.deliveries(fleet, Address.orNull(state), after));
+                patch.deliveries(fleet, Address.orNull(state), after),
+                find(webhooks, edit).orElse(null),
+                find(webhooks, test)
+                        .map(one -> patch.probeWebhook(fleet, one.webhook()))
+                        .orElse(null));
+    }
+
+    private static Optional<Webhook> find(List<Webhook> webhooks, String name) {
+        return webhooks.stream()
+                .filter(one -> one.webhook().equals(Address.orNull(name)))
+                .findAny();
     }
 
     @POST
@@ -62,22 +88,22 @@ class WebhookResource {
             @RestForm String authorizationSecret,
             @RestForm String report,
             @RestForm String fields,
-            @RestForm boolean replace) {
-        if (!replace
-                && patch.webhooks(fleet).items().stream()
-                        .anyMatch(other -> other.webhook().equals(Address.orNull(name)))) {
+            @RestForm boolean editing) {
+        Optional<Webhook> stored = find(patch.webhooks(fleet).items(), name);
+        if (!editing && stored.isPresent()) {
             throw new Mistake("/name", Mistake.Kind.NAME_TAKEN, name.strip());
         }
+        Webhook.Receiver typed = Webhook.Receiver.of(
+                kind,
+                Address.orNull(url),
+                Address.orNull(signingSecret),
+                Address.orNull(authorizationSecret),
+                Address.orNull(report),
+                fields(Objects.toString(fields, "")));
         patch.putWebhook(
                 fleet,
                 Address.required("/name", name),
-                Webhook.Receiver.of(
-                        kind,
-                        Address.orNull(url),
-                        Address.orNull(signingSecret),
-                        Address.orNull(authorizationSecret),
-                        Address.orNull(report),
-                        fields(Objects.toString(fields, ""))));
+                stored.map(one -> typed.completedBy(one.target())).orElse(typed));
         return Address.seeOther(PAGE, fleet);
     }
 

@@ -20,6 +20,10 @@ public record ProtectionTotals(
         return machines.getOrDefault(state.name(), 0L);
     }
 
+    public long waiting() {
+        return count(ServerState.WAITING);
+    }
+
     public long all() {
         return machines.values().stream().mapToLong(Long::longValue).sum();
     }

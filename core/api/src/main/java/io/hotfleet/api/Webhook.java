@@ -40,5 +40,21 @@ public record Webhook(
             return new Receiver(
                     kind, url, signingSecret, authorizationSecret, report, fields, null, null, null, null, null);
         }
+
+        /// The same with those settings of another receiver that the console's form lacks.
+        public Receiver completedBy(Receiver other) {
+            return new Receiver(
+                    kind,
+                    url,
+                    signingSecret,
+                    authorizationSecret,
+                    report,
+                    fields,
+                    other.authorizationHeader,
+                    other.oauth,
+                    other.submit,
+                    other.transitions,
+                    other.transitionFields);
+        }
     }
 }

@@ -165,8 +165,24 @@ class LiveFleetInBrowserTest {
                         .post(page.url() + "/deliveries/" + delivery + "/retry")
                         .status())
                 .isEqualTo(200);
-        page.click("summary");
+        editAndTestTheWebhook();
+        page.click(".work > li > details:last-child summary");
         press(page, "Remove: changes");
         assertThat(page.innerText(".work .empty")).isEqualTo("There are no webhooks.");
+    }
+
+    private void editAndTestTheWebhook() throws IOException, InterruptedException {
+        fleet.send(PATCH, "PUT", "/webhooks/changes", """
+                {"kind": "jira", "url": "http://127.0.0.1:1", "fields": {"project": "OPS"}, "transitions": ["Start"]}""");
+        page.navigate("/fleets/ringed/webhooks?edit=changes");
+        page.fill("[name=url]", "http://127.0.0.1:2");
+        press(page, "Save");
+        assertThat(Json.parse(fleet.send(PATCH, "GET", "/webhooks", ""))
+                        .at("/items/0/target")
+                        .toString())
+                .contains("127.0.0.1:2", "OPS", "Start");
+
+        page.click(".work a:text-is('Test')");
+        assertThat(page.innerText("#tested")).contains("Address: failed");
     }
 }
