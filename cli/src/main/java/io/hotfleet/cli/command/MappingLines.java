@@ -70,7 +70,7 @@ final class MappingLines {
             } else {
                 rows.add(List.of(
                         cut(column.heading(), HEADING_CHARS_MAX),
-                        meaning(column.meaning(), column.origin(), "not read"),
+                        meaning(meanings(column), column.origin(), "not read"),
                         cut(String.join(" | ", column.examples()), EXAMPLES_CHARS_MAX)));
             }
         }
@@ -79,6 +79,11 @@ final class MappingLines {
             lines.add((foldsUnread ? "  Not read: " : "  Empty: ") + ChangeWords.names(unread));
         }
         return lines;
+    }
+
+    private static String meanings(Column column) {
+        return Stream.concat(Stream.of(column.meaning()), column.furtherMeanings().stream())
+                .collect(Collectors.joining(", "));
     }
 
     private static String meaning(String meaning, Origin origin, String without) {

@@ -153,6 +153,14 @@ final class OpenPoints {
         if (production.isEmpty() || own.isEmpty()) {
             return "; until you answer, these do not count as test servers";
         }
+        boolean sharesRing = proposal.notes().stream()
+                .filter(note -> note.is(SetupText.GROUPS_SHARE_RING))
+                .map(note -> List.of(String.valueOf(note.arguments().getFirst()).split(", ", -1)))
+                .anyMatch(sharing -> sharing.contains(groups.get(production.get()))
+                        && own.stream().map(groups::get).anyMatch(sharing::contains));
+        if (sharesRing) {
+            return "; until you answer, these do not count as test servers, and may share the ring of production";
+        }
         Map<Boolean, List<String>> byEarlier = own.stream()
                 .collect(Collectors.groupingBy(
                         place -> place < production.get(),

@@ -23,6 +23,7 @@ import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.grid.KeptFile;
 import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.rehearsal.setup.FleetSetup;
@@ -150,6 +151,9 @@ final class SetupOptions {
     private boolean folded;
 
     private List<String> groupAnswers = List.of();
+
+    /// The files of all readings, so that each is opened once.
+    private List<Source> opened = List.of();
 
     /// @param arguments of the command, to repeat them with further options
     void write(
@@ -425,9 +429,10 @@ final class SetupOptions {
     private SetupProposal propose(
             ColumnOption columns, Pace pace, boolean accepts, List<String> more, @Nullable String schedule) {
         VendorData vendor = LocalVendorData.current();
-        List<Source> sources = LocalFiles.sources(columns.files(files, null, groupAnswers)).stream()
-                .map(file -> file.with(more))
-                .toList();
+        if (opened.isEmpty()) {
+            opened = KeptFile.all(LocalFiles.sources(columns.files(files, null, groupAnswers)));
+        }
+        List<Source> sources = opened.stream().map(file -> file.with(more)).toList();
         try {
             return new FleetSetup(
                             fleet,

@@ -133,7 +133,7 @@ class WindowColumnsTest {
                 [{"Name": "srv-1", "OS": "Windows Server 2022 Standard", "PatchDay": "Sunday", "PatchTime": "01:00-05:00"}]
                 """).toString();
 
-        assertThat(String.join(" ", plan(file, null).err())).contains("looks like part");
+        assertThat(plan(file, null).out()).contains("2027-01-17T01:00");
     }
 
     private String table(String headings, String cells) throws IOException {

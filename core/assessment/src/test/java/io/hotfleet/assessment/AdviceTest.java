@@ -68,7 +68,7 @@ class AdviceTest {
                 "name,window\nweb-1,at night",
                 "name,Software\nweb-1,Windows Server 2025",
                 "name,os,Level\nweb-1,WS2025,10.0.26100.33730",
-                "[{\"name\": \"web-1\", \"os\": \"WS2025\", \"level\": \"26100.33730\"}]"
+                "[{\"name\": \"web-1\", \"os\": \"WS2025\", \"level\": \"26100.33730\", \"disks\": []}]"
             })
     void everyColumnSuggestionWorks(String table) {
         Source file = csv(table);

@@ -9,6 +9,7 @@ import io.hotfleet.rest.ProblemType;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +33,19 @@ public final class FleetFiles {
     ///
     /// @param columns null if there are none
     public static List<Source> sources(@Nullable List<FileUpload> files, @Nullable List<String> columns) {
+        return sources(files, columns, () -> false);
+    }
+
+    /// @param abandoned ends the reading once it is true, as the deadline of every reading does
+    public static List<Source> sources(
+            @Nullable List<FileUpload> files, @Nullable List<String> columns, BooleanSupplier abandoned) {
+        ReadingLimit limit = new ReadingLimit(abandoned, System::nanoTime);
         List<String> mappings = columns == null
                 ? List.of()
                 : columns.stream().filter(mapping -> !mapping.isBlank()).toList();
         ColumnChoices.validate(mappings);
         return sources(files).stream()
-                .map(file -> new Source(file.name(), file.opener(), mappings))
+                .map(file -> new Source(file.name(), limit.limited(file.opener()), mappings))
                 .toList();
     }
 

@@ -51,6 +51,7 @@ public record TableMapping(List<Table> tables, List<Server> servers, List<Column
 
     /// @param heading as answers name it; "Column 3" if the table has none
     /// @param meaning empty if the column is not read
+    /// @param furtherMeanings what else it is read as, like a column of roles whose cells also name partners
     /// @param examples its first three distinct cells
     /// @param values the distinct ones of a system, state, environment, patch group or window, doubtful ones first
     /// @param valueMeanings what to offer for a value; a window or patch group also accepts other text
@@ -61,7 +62,18 @@ public record TableMapping(List<Table> tables, List<Server> servers, List<Column
             Origin origin,
             List<String> examples,
             List<Value> values,
-            List<String> valueMeanings) {}
+            List<String> valueMeanings,
+            List<String> furtherMeanings) {
+        public Column(
+                String heading,
+                String meaning,
+                Origin origin,
+                List<String> examples,
+                List<Value> values,
+                List<String> valueMeanings) {
+            this(heading, meaning, origin, examples, values, valueMeanings, List.of());
+        }
+    }
 
     /// @param meaning empty if the value is not understood
     /// @param doubtful whether the user should look at it: it is not understood, or its meaning is a guess

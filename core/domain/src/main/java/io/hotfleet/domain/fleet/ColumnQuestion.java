@@ -177,16 +177,6 @@ public record ColumnQuestion(
         return new ColumnQuestion(Topic.PARTNERS, headings, example, List.of(use.of(heading)), no, proposal);
     }
 
-    /// An answer that maps a column must not turn a tool's export into a plain table.
-    public ColumnQuestion forExport() {
-        Stream<String> keeping = yes.stream()
-                .filter(TableAnswers::isAboutColumn)
-                .filter(choice -> ColumnUse.in(choice).isEmpty() && !choice.endsWith("="))
-                .map(TableChoices::keepingExport);
-        List<String> choices = Stream.concat(yes.stream(), keeping).distinct().toList();
-        return new ColumnQuestion(topic, headings, example, choices, no, proposal);
-    }
-
     boolean hasAllFields() {
         return Stream.of(topic, headings, example, yes, no, proposal).allMatch(Objects::nonNull)
                 && !headings.isEmpty()

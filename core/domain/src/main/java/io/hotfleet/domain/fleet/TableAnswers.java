@@ -109,6 +109,10 @@ public final class TableAnswers {
     }
 
     private static boolean replaces(String later, String earlier) {
+        if (later.startsWith("cluster=") && earlier.startsWith(VALUE + subject(later) + ":")) {
+            // Choosing the column anew makes failover clusters of the cells that were only kept apart.
+            return meaningOf(earlier).equals(KEEP_APART);
+        }
         if (!isAboutColumn(later) || !isAboutColumn(earlier)) {
             return Names.same(topic(later), topic(earlier));
         }

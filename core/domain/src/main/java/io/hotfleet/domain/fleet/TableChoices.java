@@ -46,11 +46,12 @@ public record TableChoices(
     /// machine.
     public static final String SUGGESTED_PRODUCTS = "product=suggested";
 
-    /// Precedes a heading. To keep it says that a tool's export remains one if that heading is mapped as a window, ring
-    /// or cluster. Any other mapping makes it a plain table, on whose machines and names existing fleets depend.
+    /// Precedes a heading that is mapped as a window, ring or cluster of a tool's export. A reading adds it.
+    /// Without it,
+    /// a remembered mapping is that of a plain table, on whose machines and names the fleet depends.
     public static final String EXPORT = "export=";
 
-    /// Precedes a heading whose mapping has given way to that of an [#EXPORT]. Its table remains a plain one.
+    /// Precedes a heading. Its table is a plain one, even if it has the other headings of a tool's export.
     public static final String PLAIN_TABLE = "table=";
 
     public static final String MACHINE = "machine=";
@@ -96,11 +97,6 @@ public record TableChoices(
     /// Whether an entry of `keep` says how to read a table, and names no rows.
     public static boolean isReading(String entry) {
         return Stream.of(PLAIN_2022, SUGGESTED_PRODUCTS, EXPORT, PLAIN_TABLE).anyMatch(entry::startsWith);
-    }
-
-    /// The choice that keeps an export the tool's despite this mapping.
-    public static String keepingExport(String mapping) {
-        return KEEP + EXPORT + mapping.substring(mapping.indexOf('=') + 1).replaceAll("\\s+", " ");
     }
 
     /// Whether the fleet is made from tables. An open question or an answer about a group does not make it one.

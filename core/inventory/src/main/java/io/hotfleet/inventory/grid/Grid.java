@@ -101,4 +101,9 @@ public final class Grid implements AutoCloseable {
             cells.close();
         }
     }
+
+    /// Whether the rows are the objects of a JSON list.
+    public boolean isOfObjects() {
+        return cells instanceof JsonCells;
+    }
 }

@@ -27,6 +27,17 @@ public record GridFile(boolean isWorkbook, List<Sheet> sheets, Supplier<List<Mes
     /// @param grid opens it; the caller closes it
     public record Sheet(String name, boolean hidden, Supplier<Grid> grid) {}
 
+    /// What only the headings can say about a file.
+    public interface Hints {
+        /// Helps to find the separator.
+        boolean isHeading(String cell);
+
+        /// Whether flat JSON objects are the output of a known command or tool, which has a reader of its own.
+        ///
+        /// @param fields each with its first value
+        boolean isKnownOutput(String file, Map<String, String> fields);
+    }
+
     /// Receives a text file that is no table.
     @FunctionalInterface
     public interface OtherText<T> {
@@ -34,10 +45,8 @@ public record GridFile(boolean isWorkbook, List<Sheet> sheets, Supplier<List<Mes
         T read(TextFile file, FileKind kind, Supplier<List<Message>> remarks);
     }
 
-    /// @param isHeading helps to find the separator
-    public static <T> T read(
-            Source source, Predicate<String> isHeading, Function<GridFile, T> asTables, OtherText<T> asText) {
-        source.opener().requireWanted();
+    public static <T> T read(Source source, Hints hints, Function<GridFile, T> asTables, OtherText<T> asText) {
+
         if (source.opener() instanceof KeptFile kept && kept.tables().isPresent()) {
             return asTables.apply(kept.tables().get());
         }
@@ -45,8 +54,12 @@ public record GridFile(boolean isWorkbook, List<Sheet> sheets, Supplier<List<Mes
             boolean wrapped = file.unwrap();
             Supplier<List<Message>> remarks = () -> remarks(file, wrapped);
             FileKind kind = FileKind.of(file);
+            Map<String, String> fields = kind == FileKind.ROWS ? JsonCells.flatFields(file.head()) : Map.of();
+            if (fields.size() > 1 && !hints.isKnownOutput(file.name(), fields)) {
+                return asTables.apply(of(source, new JsonCells(file), remarks));
+            }
             return kind == FileKind.TABLE
-                    ? asTables.apply(of(source, cells(file, isHeading), remarks))
+                    ? asTables.apply(of(source, cells(file, hints::isHeading), remarks))
                     : asText.read(file, kind, remarks);
         });
     }

@@ -4,6 +4,7 @@ import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.TextFile;
 import io.hotfleet.inventory.workbook.Workbook;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -22,7 +23,7 @@ public final class OpenSource {
 
     public static <T> T read(Source source, Function<Workbook, T> asWorkbook, Function<TextFile, T> asText) {
         try (InputStream opened = source.opener().open()) {
-            PushbackInputStream content = new PushbackInputStream(opened, SIGNATURE_BYTES);
+            PushbackInputStream content = new PushbackInputStream(whileWanted(opened, source), SIGNATURE_BYTES);
             byte[] first = content.readNBytes(SIGNATURE_BYTES);
             content.unread(first);
             String signature = HexFormat.of().formatHex(first);
@@ -46,5 +47,15 @@ public final class OpenSource {
         } catch (IOException e) {
             throw TextFile.unreadable(source.name(), e);
         }
+    }
+
+    private static InputStream whileWanted(InputStream opened, Source source) {
+        return new FilterInputStream(opened) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                source.opener().requireWanted();
+                return super.read(bytes, offset, length);
+            }
+        };
     }
 }

@@ -143,7 +143,7 @@ public final class ColumnFindings {
         unreadSchedule = schedule;
     }
 
-    /// A list of objects cannot state windows, so its unread hours are only a question if other files state them.
+    /// The unread hours in a list of objects that states no windows are only a question if other files state them.
     public void refuseOnlyWithoutWindow() {
         onlyWithoutWindow = true;
     }

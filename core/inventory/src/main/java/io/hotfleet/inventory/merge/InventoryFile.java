@@ -127,8 +127,7 @@ public final class InventoryFile {
     }
 
     public void ask(ColumnQuestion question) {
-        ColumnQuestion asked = selection().isOfLiveFleet() ? question.forLiveFleet() : question;
-        columns.questions.add(isTable() ? asked : asked.forExport());
+        columns.questions.add(selection().isOfLiveFleet() ? question.forLiveFleet() : question);
     }
 
     public Stream<String> machineNames() {

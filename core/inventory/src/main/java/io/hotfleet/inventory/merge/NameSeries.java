@@ -22,10 +22,7 @@ import org.jspecify.annotations.NullMarked;
 /// 4. any last letter after a digit or a separator, as in `FS-N` and `FS-S`. `FILE` and `FILM` are no series.
 @NullMarked
 final class NameSeries {
-    private static final Pattern LAST_NUMBER = Pattern.compile("(.*?)[0-9]+([^0-9]*)");
     private static final Pattern LONE_LETTER = Pattern.compile("(.*[0-9_-])[a-z]");
-    private static final Pattern SEPARATORS = Pattern.compile("^[_-]+|[_-]+$");
-
     private static final Pattern LAST_WORD = Pattern.compile("(.+)[_-]([a-z]+)");
 
     /// These are sides only in a name, and only together: alone, `SEC` may stand for security.
@@ -59,11 +56,19 @@ final class NameSeries {
         if (lettered) {
             stems.add(trimmed(withoutLast));
         }
-        Matcher numbered = LAST_NUMBER.matcher(label);
-        if (numbered.matches()) {
-            stems.add(trimmed(trimmed(numbered.group(1)) + "_" + trimmed(numbered.group(2))));
+        // By hand, because this runs for every server.
+        int end = label.length();
+        while (end > 0 && !isDigit(label.charAt(end - 1))) {
+            end--;
         }
-        if (LONE_LETTER.matcher(label).matches()) {
+        int start = end;
+        while (start > 0 && isDigit(label.charAt(start - 1))) {
+            start--;
+        }
+        if (start < end) {
+            stems.add(trimmed(trimmed(label.substring(0, start)) + "_" + trimmed(label.substring(end))));
+        }
+        if (end < label.length() && LONE_LETTER.matcher(label).matches()) {
             stems.add(trimmed(withoutLast));
         }
         stems.removeIf(String::isEmpty);
@@ -71,12 +76,31 @@ final class NameSeries {
     }
 
     private static Optional<String> withoutSide(String label) {
+        if (isDigit(label.charAt(label.length() - 1))) {
+            return Optional.empty();
+        }
         Matcher parts = LAST_WORD.matcher(label);
         boolean hasSide = parts.matches() && (SHORT_SIDES.contains(parts.group(2)) || PairSides.isSide(parts.group(2)));
         return hasSide ? Optional.of(trimmed(parts.group(1))) : Optional.empty();
     }
 
     private static String trimmed(String part) {
-        return SEPARATORS.matcher(part).replaceAll("");
+        int start = 0;
+        int end = part.length();
+        while (start < end && isSeparator(part.charAt(start))) {
+            start++;
+        }
+        while (end > start && isSeparator(part.charAt(end - 1))) {
+            end--;
+        }
+        return part.substring(start, end);
+    }
+
+    private static boolean isSeparator(char c) {
+        return c == '_' || c == '-';
+    }
+
+    private static boolean isDigit(char c) {
+        return c >= '0' && c <= '9';
     }
 }

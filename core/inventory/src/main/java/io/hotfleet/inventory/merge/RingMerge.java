@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -226,6 +227,7 @@ record RingMerge(
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
+        Map<String, List<String>> named = new HashMap<>();
         Map<List<?>, Optional<String>> known = new HashMap<>();
         for (Machine machine : machines) {
             if (lookup.isOnlyInFleetFiles(machine.name())) {
@@ -236,8 +238,12 @@ record RingMerge(
                     : null;
             if (group != null || !placed.contains(Objects.toString(machine.cluster(), machine.name()))) {
                 known.computeIfAbsent(Arrays.asList(group, machine.window()), unused -> tables.rings().stream()
-                                .filter(other ->
-                                        isOf(other, group, groups) && hasWindow(other, machine.window(), policy))
+                                .filter(other -> isOf(
+                                                other,
+                                                group,
+                                                cell -> named.computeIfAbsent(
+                                                        cell, absent -> RingCells.rings(groups, cell)))
+                                        && hasWindow(other, machine.window(), policy))
                                 .map(TableChoices.OtherRing::ring)
                                 .filter(name -> rings.stream().anyMatch(ring -> name.equals(ring.name())))
                                 .findFirst())
@@ -247,11 +253,12 @@ record RingMerge(
         return ringOf;
     }
 
-    /// @param groups the names among which the cell must find that of the entry
-    private static boolean isOf(TableChoices.OtherRing other, @Nullable String cell, List<String> groups) {
+    /// @param groups returns those that a cell names
+    private static boolean isOf(
+            TableChoices.OtherRing other, @Nullable String cell, Function<String, List<String>> groups) {
         return (cell == null || other.group() == null)
                 ? Objects.equals(cell, other.group())
-                : RingCells.rings(groups, cell).equals(List.of(other.group()));
+                : groups.apply(cell).equals(List.of(other.group()));
     }
 
     private static boolean hasWindow(TableChoices.OtherRing other, @Nullable Window window, Policy policy) {

@@ -21,16 +21,15 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.windows.HostName;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,11 +58,20 @@ public final class TableSelection {
     private final GroupAnswers proposals;
 
     /// The answers about other meanings than keeping and leaving out, by the [Names#key] of their cell.
-    private final Map<String, String> values = new TreeMap<>();
+    private final NavigableMap<String, String> values = new TreeMap<>();
 
     private final Map<String, List<String>> machinesByStem;
     private final Map<String, Optional<Diagnostic>> groups = new HashMap<>();
+    private final Map<String, Boolean> exemptGroups = new HashMap<>();
+    private final Map<String, List<String>> keptByKind = new HashMap<>();
     private final Set<String> used = new HashSet<>();
+
+    /// The entries of both lists by their [Names#key], so that no row searches a list.
+    private final NavigableMap<String, List<String>> leftOutByKey;
+
+    private final NavigableMap<String, List<String>> keptByKey;
+    private final Map<String, List<String>> leftOutGroups;
+    private final boolean ofSetup;
 
     /// @param stated by the fleet files; null without one
     /// @throws InvalidInput if a given choice is malformed
@@ -91,42 +99,22 @@ public final class TableSelection {
                 .flatMap(kind -> entries(given, kind + TableChoices.CELL).stream())
                 .forEach(cell -> values.remove(Names.key(cell)));
         entries(given, VALUE).forEach(this::explain);
-        this.keep = merged(
-                remembered.keep(),
-                entries(given, LEAVE_OUT),
-                Stream.concat(entries(given, KEEP).stream(), displacedTables(given, remembered).stream())
-                        .toList());
+        this.keep = merged(remembered.keep(), entries(given, LEAVE_OUT), entries(given, KEEP));
         // A fleet file that was written before an operator removed a group must not bring it back.
         this.proposals = GroupAnswers.of(remembered)
                 .and(GroupAnswers.declining(GroupAnswers.of(live.tables()).declined()))
                 .and(GroupAnswers.among(given));
+        this.leftOutByKey = byKey(leaveOut);
+        this.keptByKey = byKey(keep);
+        this.leftOutGroups =
+                entries(leaveOut, TableChoices.GROUP).stream().collect(Collectors.groupingBy(RingCells::words));
+        this.ofSetup = leaveOut.contains(TableChoices.AUTO);
         this.machinesByStem =
                 entries(leaveOut, TableChoices.MACHINE).stream().collect(Collectors.groupingBy(HostName::stem));
     }
 
     private void explain(String entry) {
         values.put(Names.key(TableAnswers.cellOf(entry)), entry);
-    }
-
-    /// A column has one mapping, so an answer about an export can replace the one that made an earlier export a plain
-    /// table. That must not change the machines of the earlier one.
-    private static List<String> displacedTables(List<String> given, TableChoices remembered) {
-        List<String> tables = new ArrayList<>();
-        for (String mapping : given) {
-            if (mapping.startsWith(KEEP) || !given.contains(TableChoices.keepingExport(mapping))) {
-                continue;
-            }
-            String column = mapping.substring(0, mapping.indexOf('=') + 1);
-            for (String heading : entries(remembered.columns(), column)) {
-                String oneLine = heading.replaceAll("\\s+", " ");
-                boolean ofExport = remembered.keep().contains(TableChoices.EXPORT + oneLine)
-                        || given.contains(KEEP + TableChoices.EXPORT + oneLine);
-                if (!heading.isEmpty() && !ofExport) {
-                    tables.add(TableChoices.PLAIN_TABLE + oneLine);
-                }
-            }
-        }
-        return tables;
     }
 
     public static TableSelection none() {
@@ -207,11 +195,15 @@ public final class TableSelection {
     }
 
     /// The choices that the fleet is to remember after this reading.
-    public TableChoices with(List<String> columns) {
+    ///
+    /// @param kinds further entries of `keep`, which say which tables are exports
+    public TableChoices with(List<String> columns, List<String> kinds) {
         return new TableChoices(
                 columns,
                 leaveOut,
-                keep.stream()
+                Stream.concat(keep.stream(), kinds.stream())
+                        .distinct()
+                        .sorted()
                         .filter(entry -> !entry.startsWith(TableChoices.MACHINE) && !entry.equals(TableChoices.AUTO))
                         .toList(),
                 List.copyOf(values.values()),
@@ -224,26 +216,26 @@ public final class TableSelection {
     public Optional<Diagnostic> group(String cell) {
         return groups.computeIfAbsent(
                 cell,
-                unused -> leavesOut(
-                                TableChoices.GROUP,
-                                name -> RingCells.words(name).equals(RingCells.words(cell)),
-                                seemsExempt(cell))
-                        ? Optional.of(leftOut(SetupText.GROUP_LEFT_OUT, cell))
-                        : Optional.empty());
+                unused ->
+                        leavesOutGroup(cell) ? Optional.of(leftOut(SetupText.GROUP_LEFT_OUT, cell)) : Optional.empty());
     }
 
     /// Whether the group's name says that it gets no updates, and the user has not said otherwise.
     public boolean seemsExempt(String cell) {
+        return exemptGroups.computeIfAbsent(cell, this::isNamedExempt);
+    }
+
+    private boolean isNamedExempt(String cell) {
         return new PatchGroup(cell, 0).seemsExempt()
                 && RingCells.rings(rings, cell).isEmpty()
-                && RingCells.rings(entries(keep, TableChoices.GROUP), cell).isEmpty()
-                && entries(keep, TableChoices.CELL).stream()
+                && RingCells.rings(kept(TableChoices.GROUP), cell).isEmpty()
+                && kept(TableChoices.CELL).stream()
                         .noneMatch(kept -> Names.key(kept).endsWith(Names.key(":" + cell)));
     }
 
     /// @param cell says that its machine gets no updates
     public Optional<Diagnostic> cell(String cell) {
-        return leavesOut(TableChoices.CELL, chosen -> Names.same(chosen, cell), true)
+        return leavesOut(TableChoices.CELL + cell, true)
                 ? Optional.of(leftOut(SetupText.CELL_LEFT_OUT, cell))
                 : Optional.empty();
     }
@@ -252,28 +244,35 @@ public final class TableSelection {
     ///
     /// @param outOfService whether a column of states has it, and it does not mean in service
     public Optional<Diagnostic> otherCell(String cell, boolean outOfService) {
-        boolean chosen = leavesOut(TableChoices.CELL, entry -> Names.same(entry, cell), false);
+        boolean chosen = leavesOut(TableChoices.CELL + cell, false);
         return chosen || (outOfService && !keeps(TableChoices.CELL + cell))
                 ? Optional.of(leftOut(SetupText.CELL_LEFT_OUT, cell))
                 : Optional.empty();
     }
 
     public boolean leavesOutCellsUnder(String heading) {
-        return hasCellsUnder(leaveOut, heading);
+        return hasKeyBeginning(leftOutByKey, TableChoices.CELL + heading + ":");
     }
 
     public boolean keepsCellsUnder(String heading) {
-        return hasCellsUnder(keep, heading);
+        return hasKeyBeginning(keptByKey, TableChoices.CELL + heading + ":");
     }
 
-    private boolean hasCellsUnder(List<String> choices, String heading) {
-        return entries(choices, TableChoices.CELL).stream()
-                .anyMatch(entry -> Names.key(entry).startsWith(Names.key(heading + ":")));
+    private static boolean hasKeyBeginning(NavigableMap<String, ?> byKey, String text) {
+        if (byKey.isEmpty()) {
+            return false;
+        }
+        String beginning = Names.key(text);
+        String next = byKey.ceilingKey(beginning);
+        return next != null && next.startsWith(beginning);
+    }
+
+    private static NavigableMap<String, List<String>> byKey(List<String> entries) {
+        return entries.stream().collect(Collectors.groupingBy(Names::key, TreeMap::new, Collectors.toList()));
     }
 
     public boolean explainsCellsUnder(String heading) {
-        return !values.isEmpty()
-                && values.keySet().stream().anyMatch(cell -> cell.startsWith(Names.key(heading + ":")));
+        return hasKeyBeginning(values, heading + ":");
     }
 
     /// What the user says that a cell means, unless that is to keep its rows or leave them out.
@@ -292,7 +291,7 @@ public final class TableSelection {
 
     /// Whether the tables are read as the set-up reads them, which also draws conclusions from names.
     public boolean isOfSetup() {
-        return leaveOut.contains(TableChoices.AUTO);
+        return ofSetup;
     }
 
     /// The answer of this command, which the fleet does not remember.
@@ -304,21 +303,21 @@ public final class TableSelection {
 
     /// @param kind such as [TableChoices#EXPORT]
     public List<String> kept(String kind) {
-        return entries(keep, kind);
+        return keptByKind.computeIfAbsent(kind, unused -> entries(keep, kind));
     }
 
     /// Whether an answer names this entry, such as `cell=Status: Planned`.
     public boolean leavesOutCell(String entry) {
-        return leaveOut.stream().anyMatch(chosen -> chosen.startsWith(TableChoices.CELL) && Names.same(chosen, entry));
+        return entry.startsWith(TableChoices.CELL) && leftOutByKey.containsKey(Names.key(entry));
     }
 
     public boolean keeps(String entry) {
-        return keep.stream().anyMatch(chosen -> Names.same(chosen, entry));
+        return !keptByKey.isEmpty() && keptByKey.containsKey(Names.key(entry));
     }
 
     public Optional<Diagnostic> sheet(String name) {
         boolean retired = RETIRED_SHEET.matcher(name.strip()).matches() || new PatchGroup(name, 0).seemsExempt();
-        return leavesOut(TableChoices.SHEET, chosen -> Names.same(chosen, name), retired)
+        return leavesOut(TableChoices.SHEET + name, retired)
                 ? Optional.of(leftOut(SetupText.SHEET_LEFT_OUT, name))
                 : Optional.empty();
     }
@@ -349,19 +348,29 @@ public final class TableSelection {
             }
         }
         for (String entry : given.contains(OPTIONAL) ? List.<String>of() : entries(given, VALUE)) {
-            if (values.containsValue(entry) && !used.contains(VALUE + entry)) {
+            if (entry.equals(values.get(Names.key(TableAnswers.cellOf(entry)))) && !used.contains(VALUE + entry)) {
                 throw new FleetInvalid("--value \"%s\" matches no cell in the tables".formatted(entry));
             }
         }
     }
 
-    private boolean leavesOut(String kind, Predicate<String> matches, boolean byName) {
-        List<String> found = entries(leaveOut, kind).stream().filter(matches).toList();
-        found.forEach(name -> used.add(kind + name));
+    /// @param byName whether the entry's own words say that it gets no updates
+    private boolean leavesOut(String entry, boolean byName) {
+        List<String> found = leftOutByKey.getOrDefault(Names.key(entry), List.of());
+        used.addAll(found);
+        return !found.isEmpty() || (byName && ofSetup && !keeps(entry));
+    }
+
+    private boolean leavesOutGroup(String cell) {
+        String words = RingCells.words(cell);
+        List<String> found = leftOutGroups.getOrDefault(words, List.of());
+        found.forEach(name -> used.add(TableChoices.GROUP + name));
         return !found.isEmpty()
-                || (byName
-                        && leaveOut.contains(TableChoices.AUTO)
-                        && entries(keep, kind).stream().noneMatch(matches));
+                || (ofSetup
+                        && seemsExempt(cell)
+                        && kept(TableChoices.GROUP).stream()
+                                .map(RingCells::words)
+                                .noneMatch(words::equals));
     }
 
     private static Diagnostic leftOut(SetupText reason, String name) {

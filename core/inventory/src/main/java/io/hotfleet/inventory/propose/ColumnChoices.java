@@ -12,9 +12,11 @@ import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.document.Value;
+import io.hotfleet.inventory.grid.GridFile;
 import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.mapping.Meaning;
 import io.hotfleet.inventory.merge.TableSelection;
+import io.hotfleet.inventory.windows.FileName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -35,7 +37,7 @@ import java.util.stream.Stream;
 ///
 /// A mapping applies to every table that has the heading. It is an error if no table has it, unless the
 /// fleet only remembers the mapping. Only `name` can have several headings, for tables that call it differently.
-public final class ColumnChoices {
+public final class ColumnChoices implements GridFile.Hints {
     static final int CHOICES_MAX = 50;
 
     private static final Pattern PATCH_GROUPS = Pattern.compile(
@@ -56,6 +58,7 @@ public final class ColumnChoices {
 
     private final Set<Column> found = new HashSet<>();
     private final Set<Column> seen = new HashSet<>();
+    private final Set<Column> ofExports = new HashSet<>();
 
     /// The mappings of all files of one command.
     ///
@@ -115,10 +118,48 @@ public final class ColumnChoices {
                 .toList();
     }
 
-    /// Whether the column's mapping is one of a [TableChoices#EXPORT].
+    /// Whether a tool's export remains one although the column is mapped. It does, unless the fleet remembers that
+    /// mapping from a plain table, on whose machines and names it depends.
     boolean keepsExport(Column column) {
-        return selection.kept(TableChoices.EXPORT).stream()
-                .anyMatch(kept -> same(kept, headings.getOrDefault(column, "")));
+        String heading = headings.getOrDefault(column, "");
+        return selection.kept(TableChoices.EXPORT).stream().anyMatch(kept -> same(kept, heading))
+                || selection.remembered().columns().stream()
+                        .noneMatch(earlier -> isOf(earlier, column) && same(heading(earlier), heading));
+    }
+
+    private static boolean isOf(String mapping, Column column) {
+        return parse(List.of(mapping)).containsKey(column);
+    }
+
+    /// Records that the mapped columns of this header have scheduled the machines of an export.
+    void takeExport(List<String> header) {
+        for (Column column : Column.all()) {
+            if (Layout.schedules(column) && indexIn(header, column) >= 0) {
+                ofExports.add(column);
+            }
+        }
+    }
+
+    /// What the fleet must remember under `keep`, so that later readings tell its exports from its plain tables.
+    public List<String> kindsOfTables() {
+        List<String> entries = new ArrayList<>();
+        for (Column column : ofExports) {
+            String heading = headings.getOrDefault(column, "");
+            entries.add(TableChoices.EXPORT + oneLine(heading));
+            // A column has one mapping, so this one may have replaced that of a plain table.
+            selection.remembered().columns().stream()
+                    .filter(earlier -> isOf(earlier, column))
+                    .map(ColumnChoices::heading)
+                    .filter(earlier -> !earlier.isEmpty() && !same(earlier, heading))
+                    .filter(earlier ->
+                            selection.kept(TableChoices.EXPORT).stream().noneMatch(kept -> same(kept, earlier)))
+                    .forEach(earlier -> entries.add(TableChoices.PLAIN_TABLE + oneLine(earlier)));
+        }
+        return entries;
+    }
+
+    private static String oneLine(String heading) {
+        return heading.replaceAll("\\s+", " ");
     }
 
     /// Whether the heading is one of a [TableChoices#PLAIN_TABLE].
@@ -169,7 +210,7 @@ public final class ColumnChoices {
     }
 
     private static boolean isOfNames(String mapping) {
-        return parse(List.of(mapping)).containsKey(Column.Other.NAME);
+        return isOf(mapping, Column.Other.NAME);
     }
 
     private static Map<Column, String> parse(List<String> mappings) {
@@ -418,8 +459,13 @@ public final class ColumnChoices {
                 .or(() -> Optional.ofNullable(authors.get(TableAnswers.column(oneLine, meaning.label()))));
     }
 
-    /// Whether a cell of a table's first lines is likely to be a heading.
+    @Override
     public boolean isHeading(String cell) {
         return KnownHeadings.BY_HEADING.containsKey(Headings.key(cell)) || names(cell);
+    }
+
+    @Override
+    public boolean isKnownOutput(String file, Map<String, String> fields) {
+        return FileName.machine(file) != null || KnownHeadings.areOfTool(fields);
     }
 }

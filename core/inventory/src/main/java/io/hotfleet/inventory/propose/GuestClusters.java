@@ -44,6 +44,7 @@ final class GuestClusters {
 
     private static final int GUESSED_NODES_MAX = 16;
     private static final double CLUSTERED_SHARE_MAX = 0.8;
+    private static final double NAMED_SHARE_MIN = 0.75;
 
     private GuestClusters() {}
 
@@ -155,7 +156,7 @@ final class GuestClusters {
                 || column.isHeaded(HeadingWords.OF_OTHER_WORK)
                 || ColumnChoices.namesPatchGroups(column.heading())
                 || !column.any(cell -> column.rows(cell) > 1)
-                || !column.all(named.negate().or(GuestClusters::mayNameCluster))) {
+                || column.share(named.and(GuestClusters::mayNameCluster)) < column.share(named) * NAMED_SHARE_MIN) {
             return Optional.empty();
         }
         boolean sparse = column.share(named) <= CLUSTERED_SHARE_MAX;
@@ -164,7 +165,7 @@ final class GuestClusters {
             boolean numbered = cell.chars().anyMatch(Character::isDigit);
             boolean alike = kinds(column.machines(cell)) == 1;
             boolean fewRows = column.rows(cell) > 1 && column.rows(cell) <= GUESSED_NODES_MAX;
-            return fewRows && (sparse ? numbered || alike : numbered && alike && several);
+            return fewRows && mayNameCluster(cell) && (sparse ? numbered || alike : numbered && alike && several);
         };
         return column.share(named.and(likeCluster)) * 2 > column.share(named)
                 ? Optional.of(keepingApart(column, named, List.of(TableAnswers.column(column.heading(), HEADING))))

@@ -65,7 +65,9 @@ record Header(Line line, Layout layout, Kind kind) {
                     && header.weight() == 1
                     && line.filledCells() > 2
                     && i > 0
-                    && (lines.get(i - 1).filledCells() >= line.filledCells() || header.repeats(lines.get(i - 1)))
+                    && (HeaderRow.isData(lines, i - 1)
+                            || lines.get(i - 1).filledCells() >= line.filledCells()
+                            || header.repeats(lines.get(i - 1)))
                     && lines.get(i - 1).cells().size() == line.cells().size();
             if (header != null
                     && !memberOfList
@@ -229,7 +231,7 @@ record Header(Line line, Layout layout, Kind kind) {
     }
 
     /// Many tables have a column "ID" or "Type"; only their values show that they are Azure's.
-    private static boolean hasResources(Line header, List<Line> below) {
+    static boolean hasResources(Line header, List<Line> below) {
         for (int i = 0; i < header.cells().size() && !below.isEmpty(); i++) {
             String value = below.getFirst().cell(i).toLowerCase(Locale.ROOT);
             if ((header.cell(i).equalsIgnoreCase("id") && value.contains("/microsoft."))

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.propose;
 
 import io.hotfleet.inventory.document.Cells.Line;
+import io.hotfleet.inventory.fact.SystemName;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.read.NameCell;
 import io.hotfleet.inventory.read.SystemCells;
@@ -62,9 +63,18 @@ final class HeaderRow {
         Predicate<String> value = cell -> InventoryFile.isAddress(cell) || SystemCells.namesWindows(cell);
         Line line = head.get(row);
         return IntStream.range(0, line.cells().size())
-                .filter(column -> value.test(line.cell(column)))
+                .filter(column ->
+                        value.test(line.cell(column)) || (head.size() > 1 && isOtherSystem(head, line, column)))
                 .anyMatch(column -> head.size() == 1
                         || head.stream().anyMatch(other -> !other.equals(line) && value.test(other.cell(column))));
+    }
+
+    /// Such as Linux in a column that has versions of Windows.
+    private static boolean isOtherSystem(List<Line> head, Line line, int column) {
+        return line.filledCells() > 2
+                && !line.equals(head.getFirst())
+                && SystemName.of(line.cell(column)) instanceof SystemName.NotWindows
+                && head.stream().anyMatch(other -> SystemCells.namesWindows(other.cell(column)));
     }
 
     /// Whether the row begins like the next, as `web01` and `web02` do.

@@ -1,7 +1,11 @@
 package io.hotfleet.inventory.propose;
 
+import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.fact.FactNames;
+import io.hotfleet.inventory.imported.Dialect;
+import io.hotfleet.inventory.imported.RowKind;
+import io.hotfleet.inventory.imported.WindowsUpdateRow;
 import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.mapping.Column.Other;
 import io.hotfleet.inventory.mapping.ToolExport;
@@ -10,8 +14,11 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The headings that say what a column is, or which tool has written a table, as [Headings#key] returns them.
@@ -78,5 +85,21 @@ public final class KnownHeadings {
 
     private static List<String> words(String keys) {
         return List.of(keys.split(" ", -1));
+    }
+
+    /// Whether a known command or tool writes objects with these fields.
+    ///
+    /// @param fields each with its first value
+    static boolean areOfTool(Map<String, String> fields) {
+        List<String> written = List.copyOf(fields.keySet());
+        Set<String> lower =
+                written.stream().map(field -> field.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        return RowKind.ofKeys(lower) != null
+                || WindowsUpdateRow.hasFields(lower)
+                || Dialect.of(written).isPresent()
+                || tool(written.stream().map(Headings::key).toList()).isPresent()
+                || !ToolColumns.in(written).isEmpty()
+                || !Collections.disjoint(lower, PlainRows.OF_VIRTUAL_MACHINES)
+                || Header.hasResources(new Line(1, written), List.of(new Line(2, List.copyOf(fields.values()))));
     }
 }

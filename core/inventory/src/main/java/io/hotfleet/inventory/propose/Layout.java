@@ -427,13 +427,12 @@ public final class Layout {
                 || ONLY_OURS.stream().anyMatch(fact -> indexes.containsKey(new Column.OfFact(fact)));
     }
 
-    /// Whether an export remains the tool's although columns are mapped: the user has chosen that, and they only
-    /// schedule its machines.
+    /// Whether an export remains the tool's although columns are mapped, because they only schedule its machines.
     public boolean remainsExport() {
         return keepsExport && factsChosen && !hasOurFacts();
     }
 
-    private static boolean schedules(Column column) {
+    static boolean schedules(Column column) {
         return WindowHeadings.isPart(column)
                 || column == Column.Other.WINDOW
                 || column == Column.Other.RING

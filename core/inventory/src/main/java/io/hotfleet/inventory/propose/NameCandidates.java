@@ -68,7 +68,7 @@ public final class NameCandidates {
         Candidate read = candidates.of(layout.index(Column.Other.NAME));
         return best.filter(Candidate::isLikeHosts)
                 .filter(other -> read.distinct() <= DISTINCT_MIN
-                        || (read.likeness() <= WORD && other.headed())
+                        || (read.likeness() <= WORD && (other.headed() || candidates.areLabelsOf(read, other)))
                         || candidates.areHostsOf(read, other))
                 .filter(other -> !other.repeatedElsewhere() || read.distinct() <= DISTINCT_MIN)
                 .map(Candidate::index);
@@ -77,6 +77,15 @@ public final class NameCandidates {
     /// Whether the names that are read repeat beside distinct ones, under a heading that also suits hypervisors.
     private boolean areHostsOf(Candidate read, Candidate guests) {
         return read.distinct() < guests.distinct() && PlacementColumns.mayHaveHosts(layout, read.index());
+    }
+
+    /// Whether the words under "Name", which says least of all headings, only describe the hosts beside them.
+    private boolean areLabelsOf(Candidate read, Candidate hosts) {
+        return layout.sample().writtenKeys().get(read.index()).equals("name")
+                && !countsRows(hosts.index())
+                && !repeats(hosts.index())
+                && !PlacementColumns.mayHaveHosts(layout, hosts.index())
+                && !HeadingWords.areOfPlacesOrOtherWork(layout.header().get(hosts.index()));
     }
 
     /// The unread column whose cells leave no doubt that they name hosts.

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /// The patch groups that the cells of a column name, and what their names say about them.
 public final class PatchGroups {
-    static final int GROUPS_MAX = 20;
+    static final int GROUPS_MAX = 500;
     private static final int RING_NAME_CHARS_MAX = 40;
     private static final Pattern PILOT = Pattern.compile("pilot|canary|early");
     private static final Pattern CRITICAL = Pattern.compile("(?<![a-z]|non.|nicht.)(critical|kritisch)");

@@ -36,7 +36,7 @@ final class PlacementColumns {
 
     /// Under any other heading, the cells must show that they name hosts.
     private static final Pattern HYPERVISOR_NAME = Pattern.compile(
-            "(?i)([\\w-]*[-_])?(pve|proxmox|esxi?|hv|hyper-?v|xen|xcp|kvm|ahv|ntnx|vmhost)[-_]?[0-9]+(\\.[\\w.-]+)?");
+            "(?i)([\\w-]*[-_])?(pve|proxmox|esxi?|hv|hyper-?v|xen|xcp|kvm|ahv|ntnx|vmhost)(?:[-_][a-z]{1,3})?[-_]?[0-9]+(\\.[\\w.-]+)?");
 
     private static final Pattern OF_NODES = Pattern.compile("node|knoten|nœud|noeud|nodo|hôte");
 

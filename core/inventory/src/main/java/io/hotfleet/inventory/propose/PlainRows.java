@@ -30,6 +30,10 @@ import org.jspecify.annotations.NullMarked;
 public final class PlainRows {
     private record Shape(Set<String> keys, List<Origin> commands) {}
 
+    /// Fields of Hyper-V's and PowerCLI's `Get-VM`, in lower case.
+    static final Set<String> OF_VIRTUAL_MACHINES =
+            Set.of("memoryassigned", "powerstate", "generation", "cpuusage", "vmid", "isclustered");
+
     private static final int SHAPES_REMEMBERED_MAX = 100;
 
     private final InventoryFile inventory;

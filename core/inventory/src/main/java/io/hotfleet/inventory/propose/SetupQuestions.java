@@ -40,6 +40,10 @@ public final class SetupQuestions {
             Pattern.compile("(server)?(function|funktion|purpose.*|zweck|aufgabe)|rôles?");
     private static final Pattern OF_CORES = Pattern.compile("vcpus?|vcores?");
     private static final int ENVIRONMENTS_MAX = 4;
+
+    /// More distinct cells than these are groups only if they repeat.
+    private static final int FEW_GROUPS_MAX = 20;
+
     private static final int EXAMPLES = 5;
 
     private SetupQuestions() {}
@@ -75,7 +79,7 @@ public final class SetupQuestions {
 
     /// @param wantsGroups false if the user has named test servers instead
     public static List<ColumnQuestion> aboutColumns(
-            List<TableSurvey.Found> columns, ColumnChoices choices, boolean wantsGroups) {
+            List<SurveyedTable> tables, List<TableSurvey.Found> columns, ColumnChoices choices, boolean wantsGroups) {
         Set<String> taken =
                 columns.stream().map(TableSurvey.Found::meaning).collect(Collectors.toCollection(HashSet::new));
         if (!taken.contains(Column.Other.NAME.label())) {
@@ -83,6 +87,23 @@ public final class SetupQuestions {
         }
         boolean hasGroups = wantsGroups && columns.stream().anyMatch(SetupQuestions::hasPatchGroups);
         List<ColumnQuestion> questions = new ArrayList<>();
+        String ring = Column.Other.RING.label();
+        List<TableSurvey.Found> environments = columns.stream()
+                .filter(column -> column.meaning().isEmpty() && hasEnvironments(column))
+                .toList();
+        if (taken.contains(ring)) {
+            environments.stream()
+                    .filter(column -> column.rows(SetupQuestions::isUnknownEnvironment) == 0)
+                    .findFirst()
+                    .filter(unused ->
+                            tables.stream().allMatch(table -> table.mapping().index(ColumnUse.ENVIRONMENT) < 0))
+                    .ifPresent(column -> questions.add(aboutEnvironments(column)));
+        } else if (wantsGroups && !hasGroups && !choices.isChosen(Column.Other.RING)) {
+            FinerGroups.question(tables, environments, columns).ifPresent(question -> {
+                questions.add(question);
+                taken.add(ring);
+            });
+        }
         for (TableSurvey.Found column : columns) {
             Topic topic = column.meaning().isEmpty() && !column.values().isEmpty() ? topic(column, wantsGroups) : null;
             if (topic == null || (topic == Topic.ENVIRONMENT && hasGroups)) {
@@ -95,8 +116,7 @@ public final class SetupQuestions {
                         default -> Column.Other.RING;
                     };
             if (!choices.isChosen(meaning) && taken.add(meaning.label())) {
-                ColumnQuestion question = question(topic, column, meaning);
-                questions.add(column.ofExport() ? question.forExport() : question);
+                questions.add(question(topic, column, meaning));
             }
         }
         return questions;
@@ -235,19 +255,25 @@ public final class SetupQuestions {
     /// A numbered word beside Pilot or Test, or a word such as "Wave" alone.
     private static boolean hasPatchGroups(TableSurvey.Found column) {
         Set<String> cells = column.values().keySet();
-        if (!column.meaning().isEmpty() || cells.isEmpty() || cells.size() > PatchGroups.GROUPS_MAX) {
+        if (!column.meaning().isEmpty() || cells.isEmpty()) {
             return false;
         }
         if (ColumnChoices.namesPatchGroups(column.heading())) {
             return column.ofExport();
         }
-        List<String> others = cells.stream()
-                .filter(cell -> !PatchGroups.isPilot(cell) && !new PatchGroup(cell, 0).seemsExempt())
-                .toList();
+        if (cells.size() >= SurveyedTable.VALUES_MAX
+                || (cells.size() > FEW_GROUPS_MAX && column.rows(cell -> true) < 2 * cells.size())) {
+            return false;
+        }
+        Predicate<String> ordinary = cell -> !PatchGroups.isPilot(cell) && !new PatchGroup(cell, 0).seemsExempt();
+        Predicate<String> hasNumber = ordinary.and(cell -> OrderCells.number(cell) >= 0);
+        List<String> others = cells.stream().filter(hasNumber).toList();
         Set<String> words = others.stream()
                 .map(cell -> Headings.key(cell).replaceAll("[0-9].*", ""))
                 .collect(Collectors.toSet());
-        boolean numbered = PatchGroups.areNumbered(others) && words.size() == 1;
+        boolean numbered = PatchGroups.areNumbered(others)
+                && words.size() == 1
+                && column.rows(hasNumber) * 2 > column.rows(ordinary);
         if (!numbered || !column.mayGroupServers()) {
             return false;
         }
@@ -270,12 +296,12 @@ public final class SetupQuestions {
     /// Words for test and production. Where the others are not understood, most servers must be in production.
     private static boolean hasEnvironments(TableSurvey.Found column) {
         Map<String, Integer> cells = column.values();
-        if (cells.size() > PatchGroups.GROUPS_MAX || cells.size() < 2 || !column.mayGroupServers()) {
+        if (cells.size() > FEW_GROUPS_MAX || cells.size() < 2 || !column.mayGroupServers()) {
             return false;
         }
-        int production = rows(cells, PatchGroups::isProduction);
-        int test = rows(cells, PatchGroups::isPilot);
-        int all = rows(cells, cell -> true);
+        int production = column.rows(PatchGroups::isProduction);
+        int test = column.rows(PatchGroups::isPilot);
+        int all = column.rows(cell -> true);
         if (Headings.key(column.heading()).startsWith("env") && test > 0) {
             return test < all;
         }
@@ -283,17 +309,26 @@ public final class SetupQuestions {
         return production > 0 && (understood || (production * 2 >= all && cells.size() <= ENVIRONMENTS_MAX));
     }
 
-    private static int rows(Map<String, Integer> cells, Predicate<String> test) {
-        return cells.entrySet().stream()
-                .filter(cell -> test.test(cell.getKey()))
-                .mapToInt(Map.Entry::getValue)
-                .sum();
-    }
-
     static String examples(Collection<String> all) {
         return all.stream()
                 .limit(EXAMPLES)
                 .map(PlainText::unwrapped)
                 .collect(Collectors.joining(", ", "", all.size() > EXAMPLES ? ", …" : ""));
+    }
+
+    /// Beside patch groups, the environments only keep test servers out of the groups that are proposed. That is
+    /// not worth further questions, so it needs cells that are all understood.
+    private static ColumnQuestion aboutEnvironments(TableSurvey.Found column) {
+        return new ColumnQuestion(
+                Topic.ENVIRONMENT,
+                List.of(column.heading()),
+                examples(column.values().keySet()),
+                List.of(ColumnUse.ENVIRONMENT.of(column.heading())),
+                List.of(ColumnUse.CONFIRM.of(column.heading())),
+                Proposal.YES);
+    }
+
+    private static boolean isUnknownEnvironment(String cell) {
+        return !PatchGroups.isPilot(cell) && !PatchGroups.isProduction(cell);
     }
 }

@@ -46,6 +46,8 @@ final class StateColumns {
     private static final Pattern EXCLUDING_HEADING = Pattern.compile(
             "(patch(ing)?)?(excluded?|exclusion|exempt)(frompatching)?|(donot|no)(patch|reboot)|decommissioned|retired");
 
+    private static final int PROSE_WORDS_MIN = 3;
+
     private StateColumns() {}
 
     /// Which cells under this heading exempt their row.
@@ -113,7 +115,11 @@ final class StateColumns {
         }
         if (!headed && !(byCells && column.any(cell -> StateCells.is(cell, StateCells.IN_SERVICE)))) {
             // Among other remarks, a state concerns only its own rows.
-            return aboutCells(column, open.and(out));
+            if (!column.isHeaded(ColumnReview.FILLED_BY_PEOPLE) && !column.any(cell -> isProse(cell, out))) {
+                return aboutCells(column, open.and(out));
+            }
+            return aboutCells(column, open.and(out).and(stopped.negate()))
+                    .or(() -> aboutRemarks(column, open.and(stopped)));
         }
         Predicate<String> known = out.or(StateCells::isWithoutPower).or(cell -> isNo(column, cell));
         Predicate<String> retired = kept.negate().and(reported).and(known);
@@ -147,5 +153,24 @@ final class StateColumns {
 
     static String entry(ColumnCells column, String cell) {
         return TableChoices.CELL + CellAnswers.named(column.heading(), cell);
+    }
+
+    private static boolean isProse(String cell, Predicate<String> isState) {
+        return cell.split(" ", -1).length >= PROSE_WORDS_MIN && !isState.test(cell) && !StateCells.passes(cell);
+    }
+
+    /// A remark such as "to be retired" does not prove that its server has stopped, so the proposal keeps it.
+    private static Optional<ColumnQuestion> aboutRemarks(ColumnCells column, Predicate<String> doubtful) {
+        return aboutCells(column, doubtful)
+                .map(question -> new ColumnQuestion(
+                        Topic.STATE,
+                        question.headings(),
+                        question.example(),
+                        column.values().stream()
+                                .filter(doubtful)
+                                .map(cell -> TableChoices.KEEP + entry(column, cell))
+                                .toList(),
+                        question.yes(),
+                        Proposal.YES));
     }
 }

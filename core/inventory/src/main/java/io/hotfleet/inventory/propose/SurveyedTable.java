@@ -83,7 +83,7 @@ public final class SurveyedTable {
         for (int index = 0; index < values.size(); index++) {
             String cell = row.line().cell(index);
             Map<String, Integer> counts = values.get(index);
-            if (!cell.isEmpty() && (counts.size() < VALUES_MAX || counts.containsKey(cell))) {
+            if (!cell.isEmpty() && (counts.size() < valuesMax(index) || counts.containsKey(cell))) {
                 counts.merge(cell, 1, Integer::sum);
             }
         }
@@ -168,5 +168,10 @@ public final class SurveyedTable {
         Map<String, Integer> read = new LinkedHashMap<>();
         values(index).forEach((cell, rows) -> read.merge(layout.answers().applyTo(index, cell), rows, Integer::sum));
         return read;
+    }
+
+    /// One more patch group than the set-up accepts, so that it can refuse the column.
+    private int valuesMax(int index) {
+        return index == layout.index(Column.Other.RING) ? PatchGroups.GROUPS_MAX + 1 : VALUES_MAX;
     }
 }

@@ -67,13 +67,16 @@ final class SystemColumns {
                 .map(line -> line.cell(column.index()))
                 .filter(cell -> !cell.isEmpty())
                 .toList();
-        return !versions.isEmpty()
-                && versions.stream().allMatch(cell -> SystemCells.namesVersion(cell) || isBuild(cell, true));
+        long understood = versions.stream()
+                .filter(cell -> SystemCells.namesVersion(cell) || isBuild(cell, true))
+                .count();
+        return understood * 2 > versions.size();
     }
 
     private static boolean isFullOfForeignSystems(ColumnCells column) {
         return column.any(cell -> SystemCells.windowsIn(cell).isPresent())
-                && column.all(cell -> SystemCells.windowsIn(cell).isPresent() || SystemCells.namesSystem(cell));
+                && column.share(cell -> SystemCells.windowsIn(cell).isPresent() || SystemCells.namesSystem(cell)) * 3
+                        > column.share(cell -> true) * 2;
     }
 
     private static boolean isBuild(String cell, boolean evenWithoutRevision) {

@@ -330,9 +330,15 @@ public final class Table implements AutoCloseable {
         Column.all().stream()
                 .filter(column -> inventory.isTable() || !(column instanceof Column.OfFact))
                 .forEach(column -> choices.take(headings.cells(), column));
+        if (layout.remainsExport() && layout.tool().isPresent()) {
+            choices.takeExport(headings.cells());
+        }
         if (inventory.isTable()) {
             requireGuestNames(headings, layout);
             layout.requireUniqueHeadings(new Location(name, headings.number(), ""));
+        }
+        if (grid.isOfObjects() && !layout.windowHeadings().hasWindow()) {
+            inventory.columns().refuseOnlyWithoutWindow();
         }
         layout.findSystems()
                 .ifPresent(heading ->

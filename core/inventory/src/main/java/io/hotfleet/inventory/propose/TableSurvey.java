@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /// The tables of machines among some files, with what each column is read as and its distinct values.
@@ -26,6 +27,14 @@ public final class TableSurvey {
     /// @param mayRestrictWindow whether it is not read although it may be part of a window
     public record Found(
             String heading, String meaning, Map<String, Integer> values, boolean mayRestrictWindow, boolean ofExport) {
+
+        /// How many rows have such a cell.
+        int rows(Predicate<String> test) {
+            return values.entrySet().stream()
+                    .filter(cell -> test.test(cell.getKey()))
+                    .mapToInt(Map.Entry::getValue)
+                    .sum();
+        }
 
         /// False for a hypervisor's cluster, a folder or a backup job, which are also called Test and Production.
         public boolean mayGroupServers() {
@@ -78,7 +87,7 @@ public final class TableSurvey {
         for (Source source : Source.shortlyNamed(sources)) {
             GridFile.read(
                     source,
-                    choices::isHeading,
+                    choices,
                     grids -> survey.add(new Sheets(source.name(), grids, choices, selection)),
                     (file, kind, remarks) -> survey);
         }

@@ -12,12 +12,13 @@ import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.propose.TableSurvey.Found;
 import io.hotfleet.inventory.read.StateCells;
+import io.hotfleet.inventory.read.SystemCells;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Asks about the unread columns that may be states or domains in any language, because of how their cells repeat.
@@ -49,15 +50,16 @@ public final class UnknownColumns {
         return questions;
     }
 
-    /// Repeated dotted names. Those of hosts have a number before their first dot.
+    /// Repeated dotted names in most rows. Those of hosts have a number before their first dot, and rarely only two
+    /// labels.
     private static boolean mayBeDomains(Found column) {
-        Set<String> cells = column.values().keySet();
-        return rows(column) > cells.size()
-                && cells.stream()
-                        .allMatch(cell -> HostName.isValid(cell)
-                                && cell.indexOf('.') > 0
-                                && Character.isLetter(cell.charAt(cell.indexOf('.') - 1))
-                                && Character.isLetter(cell.charAt(cell.length() - 1)));
+        Predicate<String> dotted = cell ->
+                HostName.isValid(cell) && cell.indexOf('.') > 0 && Character.isLetter(cell.charAt(cell.length() - 1));
+        Predicate<String> unnumbered = dotted.and(cell -> Character.isLetter(cell.charAt(cell.indexOf('.') - 1)));
+        Predicate<String> ofTwoLabels = dotted.and(cell -> cell.indexOf('.') == cell.lastIndexOf('.'));
+        return rows(column) > column.values().size()
+                && column.rows(unnumbered) > 0
+                && column.rows(unnumbered.or(ofTwoLabels)) * 2 > rows(column);
     }
 
     private static ColumnQuestion aboutDomains(Found column) {
@@ -90,6 +92,7 @@ public final class UnknownColumns {
                 && cell.codePoints().allMatch(c -> Character.isLetter(c) || c == ' ')
                 && ValueSpellings.flag(cell) == null
                 && !ValueSpellings.isUnknown(cell)
+                && !SystemCells.namesSystem(cell)
                 && !StateCells.passes(cell)
                 && !StateCells.isOutOfService(cell)
                 && !PatchGroups.isProduction(cell)
@@ -123,6 +126,6 @@ public final class UnknownColumns {
     }
 
     private static int rows(Found column) {
-        return column.values().values().stream().mapToInt(Integer::intValue).sum();
+        return column.rows(cell -> true);
     }
 }

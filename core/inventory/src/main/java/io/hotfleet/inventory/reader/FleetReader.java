@@ -139,7 +139,7 @@ public final class FleetReader {
     public static void rows(Source source, ColumnChoices choices, Consumer<Row> rows, Consumer<Diagnostic> notes) {
         GridFile.read(
                 source,
-                choices::isHeading,
+                choices,
                 grids -> {
                     new Sheets(source.name(), grids, choices, TableSelection.none())
                             .eachTable(table -> table.rows(rows));
@@ -236,7 +236,7 @@ public final class FleetReader {
                 files,
                 unread,
                 options.with(selection),
-                selection.with(ColumnChoices.of(selection).mappings()));
+                selection.with(ColumnChoices.of(selection).mappings(), choices.kindsOfTables()));
     }
 
     private static boolean isYaml(Source source) {
@@ -266,7 +266,7 @@ public final class FleetReader {
     private static List<InventoryFile> read(Source source, ReadOptions options, ColumnChoices choices) {
         return GridFile.read(
                 source,
-                choices::isHeading,
+                choices,
                 grids -> TableReader.read(source.name(), grids, options, choices),
                 (file, kind, remarks) -> {
                     InventoryFile inventory = text(file, kind, options, choices);

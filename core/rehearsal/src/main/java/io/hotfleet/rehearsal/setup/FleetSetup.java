@@ -212,6 +212,22 @@ public record FleetSetup(
                         Stream.concat(guesses.stream(), Stream.of(question)).toList());
             }
         }
+        Optional<String> useless =
+                tables != null && isNew && problem == null && order.groups().isEmpty()
+                        ? reading.ringsOfOneEnvironment(tables)
+                        : Optional.empty();
+        if (useless.isPresent()) {
+            return propose(
+                    files.stream()
+                            .map(file ->
+                                    new Source(file.name(), file.opener(), withoutRings(file.columns(), useless.get())))
+                            .toList(),
+                    context,
+                    accepts,
+                    guesses.stream()
+                            .map(guess -> withoutRings(guess, useless.get()))
+                            .toList());
+        }
         List<String> controllers = tables == null ? List.of() : controllers(tables);
         ScheduledRings scheduled = tables != null && isNew
                 ? new ScheduledRings(this, tables, base(tables), takingTurns(tables), context.month())
@@ -282,6 +298,20 @@ public record FleetSetup(
                         ? List.of()
                         : scheduled.withoutWindow().stream().limit(NAMES_MAX).toList(),
                 written == null ? List.of() : written.fleet().provenance().proposedGroups());
+    }
+
+    /// The answers with the column of patch groups switched off, so that the pilots are chosen as in a table
+    /// without one.
+    private static List<String> withoutRings(List<String> answers, String mapping) {
+        return Stream.concat(
+                        answers.stream().filter(answer -> !answer.equalsIgnoreCase(mapping)),
+                        Stream.of(TableReading.NO_RINGS))
+                .toList();
+    }
+
+    private static ColumnQuestion withoutRings(ColumnQuestion guess, String mapping) {
+        List<String> yes = guess.yes().contains(mapping) ? withoutRings(guess.yes(), mapping) : guess.yes();
+        return new ColumnQuestion(guess.topic(), guess.headings(), guess.example(), yes, guess.no(), guess.proposal());
     }
 
     private static long hotpatchingUnknown(Fleet tables) {

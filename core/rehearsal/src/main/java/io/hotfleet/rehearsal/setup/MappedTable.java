@@ -15,7 +15,9 @@ import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.mapping.Detail;
 import io.hotfleet.inventory.mapping.MappedColumn;
 import io.hotfleet.inventory.mapping.Meaning.Use;
+import io.hotfleet.inventory.propose.ColumnChoices;
 import io.hotfleet.inventory.propose.SurveyedTable;
+import io.hotfleet.inventory.read.PartnerCells;
 import io.hotfleet.inventory.read.StateCells;
 import io.hotfleet.rehearsal.setup.ValueMeanings.Kind;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +58,7 @@ final class MappedTable {
     private final SurveyedTable table;
     private final RowOutcomes outcomes;
     private final List<Meaning> meanings = new ArrayList<>();
+    private final List<List<String>> further = new ArrayList<>();
 
     /// For the columns whose values are listed, by their cell.
     private final Map<Integer, Map<String, Value>> values = new HashMap<>();
@@ -69,7 +73,14 @@ final class MappedTable {
         this.outcomes = outcomes;
         this.groups = table.mapping().index(Column.Other.RING);
         for (int index = 0; index < table.width(); index++) {
-            Meaning meaning = meaning(index, known);
+            List<Meaning> all = meanings(index, known);
+            Meaning meaning = all.getFirst();
+            further.add(all.stream()
+                    .map(Meaning::label)
+                    .distinct()
+                    .skip(1)
+                    .filter(label -> ColumnChoices.labels().contains(label))
+                    .toList());
             meanings.add(meaning);
             Optional<Kind> kind = Kind.of(meaning.label());
             // Such an environment only separates the groups that are proposed, so any word will do.
@@ -84,24 +95,46 @@ final class MappedTable {
         }
     }
 
-    /// The first meaning that has an effect. Answers about its cells come before a meaning that only qualifies.
-    private Meaning meaning(int index, ValueMeanings known) {
-        MappedColumn column = table.mapping().columns().get(index);
-        Optional<MappedColumn.Assigned> first = column.meanings().stream()
-                .filter(assigned -> !WITHOUT_EFFECT.contains(assigned.meaning()))
-                .findFirst();
-        Optional<Meaning> mapped =
-                first.map(assigned -> new Meaning(assigned.meaning().label(), assigned.origin()));
-        if (first.isPresent() && !(first.get().meaning() instanceof Detail)) {
-            boolean keptApartByGuess = table.values(index).keySet().stream()
-                    .map(cell -> TableAnswers.value(table.heading(index), cell, TableAnswers.KEEP_APART))
-                    .anyMatch(known.guessed()::contains);
-            return keptApartByGuess ? new Meaning(mapped.orElseThrow().label(), Origin.GUESS) : mapped.orElseThrow();
+    /// The meanings that have an effect. Answers about its cells come before a meaning that only qualifies.
+    private List<Meaning> meanings(int index, ValueMeanings known) {
+        List<MappedColumn.Assigned> all = table.mapping().columns().get(index).meanings();
+        List<Meaning> shown = new ArrayList<>();
+        List<Meaning> details = new ArrayList<>();
+        for (MappedColumn.Assigned assigned : all) {
+            Meaning meaning = new Meaning(assigned.meaning().label(), assigned.origin());
+            if (assigned.meaning() == Column.Other.CLUSTER) {
+                shown.addAll(asClusters(index, meaning, known));
+            } else if (!WITHOUT_EFFECT.contains(assigned.meaning())) {
+                (assigned.meaning() instanceof Detail ? details : shown).add(meaning);
+            }
         }
-        Origin unread = column.meanings().isEmpty()
-                ? Origin.NONE
-                : column.meanings().getFirst().origin();
-        return asStates(index, known).or(() -> mapped).orElse(new Meaning("", unread));
+        if (shown.isEmpty()) {
+            Origin unread = all.isEmpty() ? Origin.NONE : all.getFirst().origin();
+            shown.add(asStates(index, known)
+                    .or(() -> details.stream().findFirst())
+                    .orElse(new Meaning("", unread)));
+        }
+        return shown;
+    }
+
+    /// A cell that means `keep-apart` forms no failover cluster.
+    private List<Meaning> asClusters(int index, Meaning cluster, ValueMeanings known) {
+        Map<Boolean, List<String>> byKeptApart = table.values(index).keySet().stream()
+                .filter(PartnerCells::isLabel)
+                .collect(Collectors.partitioningBy(
+                        cell -> table.mapping().values().keepsApart(index, cell)));
+        List<String> keptApart = byKeptApart.getOrDefault(true, List.of());
+        if (keptApart.isEmpty()) {
+            return List.of(cluster);
+        }
+        boolean guessed = keptApart.stream()
+                .map(cell -> TableAnswers.value(table.heading(index), cell, TableAnswers.KEEP_APART))
+                .anyMatch(known.guessed()::contains);
+        Origin origin = guessed ? Origin.GUESS : Origin.USER;
+        Meaning apart = new Meaning(ColumnUse.NEVER_TOGETHER.label(), origin);
+        return byKeptApart.getOrDefault(false, List.of()).isEmpty()
+                ? List.of(apart)
+                : List.of(new Meaning(cluster.label(), origin), apart);
     }
 
     /// A column is one of states if its cells keep rows or leave them out.
@@ -215,6 +248,7 @@ final class MappedTable {
         List<Value> listed = values.getOrDefault(index, Map.of()).values().stream()
                 .map(value -> value.meaning().isEmpty() && !value.doubtful() ? asRead(meaning, value) : value)
                 .sorted(Comparator.comparing(value -> !value.doubtful()))
+                .limit(SurveyedTable.VALUES_MAX)
                 .toList();
         return new TableMapping.Column(
                 table.heading(index),
@@ -227,7 +261,8 @@ final class MappedTable {
                 listed,
                 Kind.of(meaning.label())
                         .map(kind -> ValueMeanings.offered(kind, listed))
-                        .orElse(List.of()));
+                        .orElse(List.of()),
+                further.get(index));
     }
 
     /// A value that says too little alone, but whose rows were read: a remark among states, or a window that other

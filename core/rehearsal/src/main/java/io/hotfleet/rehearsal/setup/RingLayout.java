@@ -173,7 +173,7 @@ final class RingLayout {
         production.addAll(moved);
         List<Stage> flat = flat(pilots, production);
         measure = runs(flat);
-        if (pilots.size() + production.size() > SLOTS_MAX) {
+        if (pilots.size() + production.size() > SLOTS_MAX || groups.size() > Policy.RINGS_MAX) {
             return flat;
         }
         List<Stage> stages = mergedUntilOnTime(Stream.of(true, false)

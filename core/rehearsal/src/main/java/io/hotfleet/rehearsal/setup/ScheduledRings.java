@@ -83,7 +83,7 @@ final class ScheduledRings {
 
     private @Nullable List<Stage> derived;
 
-    /// @param tables whose rings are the patch groups
+    /// @param tables whose rings are the patch groups, unless there are so many that they share one
     /// @param base has every setting but the rings and their windows
     ScheduledRings(FleetSetup answers, Fleet tables, Policy base, List<String> controllers, YearMonth month) {
         this.answers = answers;
@@ -102,6 +102,16 @@ final class ScheduledRings {
             Stream.ofNullable(ring.assigned()).flatMap(List::stream).forEach(name -> groupOf.put(name, ring.name()));
             members.put(ring.name(), new ArrayList<>());
         }
+        List<String> sharing =
+                Objects.requireNonNullElse(tables.statedPolicy().tables(), TableChoices.NONE).rings().stream()
+                        .map(OtherRing::group)
+                        .filter(Objects::nonNull)
+                        .toList();
+        sharing.forEach(group -> members.put(group, new ArrayList<>()));
+        Map<String, List<String>> byCell = new HashMap<>();
+        tables.patchGroups()
+                .forEach((machine, cell) -> byCell.computeIfAbsent(cell, unused -> RingCells.rings(sharing, cell))
+                        .forEach(group -> groupOf.put(machine, group)));
         Map<String, String> groupOfCluster = new HashMap<>();
         machines.stream()
                 .filter(machine -> machine.cluster() != null && groupOf.containsKey(machine.name()))
@@ -181,7 +191,12 @@ final class ScheduledRings {
                 .map(Policy.Ring::name)
                 .filter(members::containsKey)
                 .toList();
-        return rings.equals(expected) || !answers.order().groups().isEmpty() ? List.of() : expected;
+        boolean isPossible = expected.size() < Policy.RINGS_MAX;
+        return rings.equals(expected)
+                        || !isPossible
+                        || !answers.order().groups().isEmpty()
+                ? List.of()
+                : expected;
     }
 
     /// The plainest policy with a ring for each group.

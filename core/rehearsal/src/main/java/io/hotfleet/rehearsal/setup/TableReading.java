@@ -18,6 +18,7 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.Window;
@@ -30,6 +31,7 @@ import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.mapping.Column;
+import io.hotfleet.inventory.mapping.MappedColumn;
 import io.hotfleet.inventory.merge.RingCells;
 import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.propose.ColumnChoices;
@@ -45,7 +47,6 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads the files of a set-up as `apply` will, and finds all the rows that `apply` would refuse.
 final class TableReading {
     private static final String RING = Column.Other.RING.label();
+    static final String NO_RINGS = RING + "=";
+    private static final String SHARED_RING = "all-patch-groups";
     private static final Pattern ANY_TIME = Pattern.compile("(?i)any([ -]?time)?|always|jederzeit|immer");
     private static final Set<ColumnQuestion.Topic> OF_PLACES =
             Set.of(ColumnQuestion.Topic.HOST, ColumnQuestion.Topic.SITE, ColumnQuestion.Topic.RACK);
@@ -120,14 +123,11 @@ final class TableReading {
             choices.retainAll(given);
             return columns;
         }
-        List<String> hiding = choices.contains(TableChoices.OPTIONAL) ? mappingsThatHideAnExport() : List.of();
-        if (!hiding.isEmpty()) {
-            hiding.forEach(mapping -> choices.add(TableChoices.keepingExport(mapping)));
-            surveyAgain();
-        }
+
         if (!ColumnChoices.of(selection()).isChosen(Column.Other.RING)) {
             chooseGroups(readsGroups, isNew);
         }
+        rememberGuessedSystems();
         ColumnChoices chosen = ColumnChoices.of(selection());
         ColumnChoices stated = ColumnChoices.of(with(choices));
         aboutColumns = new ArrayList<>();
@@ -136,10 +136,25 @@ final class TableReading {
                 .ifPresent(aboutColumns::add);
         aboutColumns.addAll(SetupQuestions.aboutValues(columns));
         if (isNew && !columns.isEmpty()) {
-            aboutColumns.addAll(SetupQuestions.aboutColumns(columns, chosen, readsGroups.apply(columns.getFirst())));
+            aboutColumns.addAll(
+                    SetupQuestions.aboutColumns(tables, columns, chosen, readsGroups.apply(columns.getFirst())));
             aboutColumns.addAll(UnknownColumns.questions(columns, chosen, selection()));
         }
         return columns;
+    }
+
+    /// A fleet remembers the column that its cells have shown to be the systems, so that later tables need no check.
+    private void rememberGuessedSystems() {
+        List<String> guessed = tables.stream()
+                .flatMap(table -> table.mapping().columns().stream())
+                .filter(column -> column.meanings().contains(new MappedColumn.Assigned(Column.PRODUCT, Origin.GUESS)))
+                .map(MappedColumn::heading)
+                .filter(heading -> !heading.isEmpty())
+                .distinct()
+                .toList();
+        if (guessed.size() == 1 && !ColumnChoices.of(selection()).isChosen(Column.PRODUCT)) {
+            choices.add(TableAnswers.column(guessed.getFirst(), Column.PRODUCT.label()));
+        }
     }
 
     private void surveyAgain() {
@@ -163,15 +178,29 @@ final class TableReading {
             String mapping = RING + "=" + (readsGroups.apply(column) ? column.heading() : "");
             choices.add(mapping);
             authors.putIfAbsent(PlainText.unwrapped(mapping), Origin.KNOWN);
-            if (column.ofExport()) {
-                choices.add(TableChoices.keepingExport(mapping));
-            }
+
             surveyAgain();
         });
     }
 
     private boolean isEnvironment(TableSurvey.Found column) {
         return ColumnChoices.of(with(choices)).description(column.heading()).equals(Optional.of(ColumnUse.ENVIRONMENT));
+    }
+
+    /// The mapping that makes rings of the environments, if all servers that remain have the same one.
+    Optional<String> ringsOfOneEnvironment(Fleet fleet) {
+        long filled = fleet.policy().rings().stream()
+                .filter(ring -> ring.assigned() != null && !ring.assigned().isEmpty())
+                .count();
+        boolean ofEnvironments =
+                columns.stream().anyMatch(column -> column.meaning().equals(RING) && isEnvironment(column));
+        return !ofEnvironments
+                        || filled > 1
+                        || SHARED_RING.equals(fleet.policy().rings().getFirst().name())
+                ? Optional.empty()
+                : choices.stream()
+                        .filter(choice -> choice.startsWith(NO_RINGS) && !choice.equals(NO_RINGS))
+                        .findFirst();
     }
 
     /// @param fleet null if the tables cannot be read
@@ -208,39 +237,6 @@ final class TableReading {
                 mapped.stream().map(MappedTable::build).toList(),
                 fleet == null ? List.of() : FirstServers.of(fleet),
                 guesses);
-    }
-
-    /// The meanings that were picked for an earlier upload, as in the console, and have made an export a plain table.
-    /// The mappings that the fleet remembers do not count, because its machines come from that plain table.
-    private List<String> mappingsThatHideAnExport() {
-        List<String> picked = TableSelection.mappings(choices).stream()
-                .filter(mapping ->
-                        ColumnUse.in(mapping).isEmpty() && !mapping.startsWith(Column.Other.NAME.label() + "="))
-                .toList();
-        if (picked.isEmpty() || columns.stream().allMatch(TableSurvey.Found::ofExport)) {
-            return List.of();
-        }
-        List<String> others =
-                choices.stream().filter(choice -> !picked.contains(choice)).toList();
-        try {
-            List<TableSurvey.Found> before = TableSurvey.of(
-                            files, FleetReader.selection(with(others), vendor, live), authors)
-                    .columns();
-            Set<String> hidden = headingsOfExports(before);
-            hidden.removeAll(headingsOfExports(columns));
-            return picked.stream()
-                    .filter(mapping -> hidden.contains(mapping.substring(mapping.indexOf('=') + 1)))
-                    .toList();
-        } catch (FleetInvalid unreadableWithoutMappings) {
-            return List.of();
-        }
-    }
-
-    private static Set<String> headingsOfExports(List<TableSurvey.Found> columns) {
-        return columns.stream()
-                .filter(TableSurvey.Found::ofExport)
-                .map(TableSurvey.Found::heading)
-                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /// The patch groups that are not left out, each with the number of its rows.
@@ -284,7 +280,15 @@ final class TableReading {
         text.section("fleet", "tables");
         text.section("zone", zone);
         text.section("schedules", schedules());
-        if (!groups.isEmpty()) {
+        if (groups.size() > Policy.RINGS_MAX) {
+            // They share one ring, and the fleet's findings name each machine's group.
+            List<TableChoices.OtherRing> shared = groups.stream()
+                    .map(group -> new TableChoices.OtherRing(group.name(), null, SHARED_RING))
+                    .toList();
+            text.policy(Policy.DEFAULT
+                    .with(PolicySetting.RINGS, List.of(new Policy.Ring(SHARED_RING, 100, 0)))
+                    .with(PolicySetting.TABLES, TableChoices.NONE.with(shared)));
+        } else if (!groups.isEmpty()) {
             text.policy(Policy.DEFAULT.with(
                     PolicySetting.RINGS,
                     IntStream.range(0, groups.size())
@@ -427,16 +431,22 @@ final class TableReading {
         if (hasTooManyDoubts()) {
             return List.of();
         }
+        Map<String, List<String>> doubtedByStem = doubts.keySet().stream()
+                .filter(doubt -> doubt.startsWith(MACHINE))
+                .map(doubt -> doubt.substring(MACHINE.length()))
+                .collect(Collectors.groupingBy(HostName::stem));
         Map<String, Omission> all = new LinkedHashMap<>();
         doubts.forEach((choice, doubt) -> all.put(choice, new Omission(choice, false, doubt, List.of())));
         for (Diagnostic warning : fleet == null ? List.<Diagnostic>of() : fleet.diagnostics()) {
             if (warning.code() == DiagnosticCode.ROWS_LEFT_OUT) {
                 omitted(warning)
-                        .filter(one -> !all.containsKey(one.choice()) && !isDoubted(one))
+                        .filter(one -> !all.containsKey(one.choice()) && !isDoubted(one, doubtedByStem))
                         .forEach(one -> all.putIfAbsent(one.choice(), one));
             }
         }
-        (fleet == null ? List.<String>of() : selection().with(List.of()).keep())
+        (fleet == null
+                        ? List.<String>of()
+                        : selection().with(List.of(), List.of()).keep())
                 .stream()
                         .filter(kept -> !TableChoices.isReading(kept))
                         .forEach(kept -> all.putIfAbsent(kept, new Omission(kept, false, null, List.of())));
@@ -444,11 +454,10 @@ final class TableReading {
     }
 
     /// The doubt about a repeated row also covers the first row, which may spell the name differently.
-    private boolean isDoubted(Omission omission) {
+    private static boolean isDoubted(Omission omission, Map<String, List<String>> doubtedByStem) {
         return omission.choice().startsWith(MACHINE)
-                && doubts.keySet().stream()
-                        .filter(doubt -> doubt.startsWith(MACHINE))
-                        .anyMatch(doubt -> HostName.mayBeOne(doubt.substring(MACHINE.length()), omission.subject()));
+                && doubtedByStem.getOrDefault(HostName.stem(omission.subject()), List.of()).stream()
+                        .anyMatch(doubted -> HostName.mayBeOne(doubted, omission.subject()));
     }
 
     private static Stream<Omission> omitted(Diagnostic warning) {

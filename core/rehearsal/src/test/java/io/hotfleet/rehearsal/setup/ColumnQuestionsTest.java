@@ -107,7 +107,7 @@ class ColumnQuestionsTest {
         Statut | En production~En stock | leaveOut=cell=Statut: En stock
         Phase | Active~Active~Zombie | keep=cell=Phase: Zombie
         In service | Yes~No | leaveOut=cell=In service: No
-        Notes | Payroll~Intranet~Powered off | leaveOut=cell=Notes: Powered off
+        Usage | Payroll~Intranet~Powered off | leaveOut=cell=Usage: Powered off
         Cluster / HA Pair | SQL farm~SQL farm~- | neverTogether=Cluster / HA Pair
         Side | Active~Passive | neverTogether=Side
         Patch status | Done~Excluded | leaveOut=cell=Patch status: Excluded

@@ -122,7 +122,11 @@ class ConvergenceTest {
                 column.values()
                         .forEach(value -> options.add(TableAnswers.value(heading, value.text(), value.meaning())));
             } else {
-                options.add(TableAnswers.column(heading, column.meaning()));
+                // Cells that mean keep-apart are those of a column of clusters.
+                boolean keptApart = original.mappings().stream()
+                        .anyMatch(choice -> choice.startsWith(TableAnswers.VALUE + column.heading() + ":")
+                                && choice.endsWith(TableAnswers.KEEP_APART));
+                options.add(TableAnswers.column(heading, keptApart ? "cluster" : column.meaning()));
             }
         }
         words.forEach((heading, word) -> original.mappings().stream()

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A mapping gives the machines that it gave in 0.6.0, and an answer to a question changes no machine.
+/// A mapped column changes no machine of an export, and a stored fleet keeps the machines of its plain table.
 class MappedExportsTest {
 
     private static final String VINFO = """
@@ -27,6 +27,7 @@ class MappedExportsTest {
             App1,False,a1.example.test,Win2019,Sat 22:00-04:00,blue
             Gold,True,gold.example.test,Win2019,Sat 22:00-04:00,blue
             """;
+    private static final String VINFO_SECOND = "App2,False,a2.example.test,Win2019,Sat 22:00-04:00,blue\n";
     private static final String ACCOUNTS = """
             Name,DNSHostName,Enabled,OperatingSystem,Slot,Team
             a1,a1.example.test,True,Windows Server 2019 Standard,Sat 22:00-04:00,blue
@@ -36,20 +37,21 @@ class MappedExportsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"window=Slot", "ring=Team", "cluster=Team"})
-    void aMappingAloneMakesAPlainTable(String mapping) {
+    void anExportBecomesAPlainTableOnlyOnRequest(String mapping) {
         Source rings = Setups.source("fleet.yaml", "policy: {rings: [{name: blue, share: 100%}]}");
+        String plain = "keep=table=" + mapping.substring(mapping.indexOf('=') + 1);
 
-        assertThat(names(FleetReader.read(List.of(rings, table(VINFO, mapping)))))
+        assertThat(names(FleetReader.read(List.of(rings, table(VINFO + VINFO_SECOND, mapping)))))
+                .containsExactly("a1", "a2");
+        assertThat(names(FleetReader.read(List.of(rings, table(VINFO, mapping, plain)))))
                 .isEqualTo(PLAIN_NAMES);
-        assertThat(names(FleetReader.read(List.of(rings, table(ACCOUNTS, mapping)))))
+        assertThat(names(FleetReader.read(List.of(rings, table(ACCOUNTS, mapping, plain)))))
                 .containsExactly("a1", "a2");
     }
 
     @Test
     void aFleetThatRemembersAMappingKeepsItsMachines() {
-        Policy live = ProposalsTest.accepted(table(VINFO, "window=Slot"))
-                .statedPolicy()
-                .ofNewFleet();
+        Policy live = remembering("window=Slot");
         SetupProposal inConsole = Setups.in("UTC")
                 .propose(
                         List.of(table(VINFO, "cluster=Team", TableChoices.OPTIONAL)),
@@ -65,7 +67,7 @@ class MappedExportsTest {
     void anAnswerKeepsTheMachinesOfTheExport(String export) {
         Fleet proposed = ProposalsTest.accepted(table(export));
         Fleet inConsole = ProposalsTest.accepted(table(export, "window=Slot", TableChoices.OPTIONAL));
-        Fleet withOptions = applied(table(export, "window=Slot", "keep=export=Slot"), Policy.DEFAULT);
+        Fleet withOptions = applied(table(export, "window=Slot"), Policy.DEFAULT);
 
         for (Fleet fleet : List.of(proposed, inConsole, withOptions)) {
             assertThat(names(fleet)).containsExactly("a1");
@@ -78,10 +80,7 @@ class MappedExportsTest {
     @ParameterizedTest
     @ValueSource(strings = {"window=Slot", "cluster=Team"})
     void anAnswerAboutASecondExportKeepsTheMachinesOfTheFirst(String mapping) {
-        Policy first = ProposalsTest.accepted(
-                        table(VINFO, mapping, "ignore=" + (mapping.endsWith("Slot") ? "Team" : "Slot")))
-                .statedPolicy()
-                .ofNewFleet();
+        Policy first = remembering(mapping, "ignore=" + (mapping.endsWith("Slot") ? "Team" : "Slot"));
         Source second = table(ACCOUNTS.replace("Slot,Team", "Agreed,Owner"));
         SetupProposal answered =
                 Setups.in("UTC").propose(List.of(second), Setups.context(Optional.of(first)), question -> true);
@@ -123,5 +122,14 @@ class MappedExportsTest {
 
     private static List<String> names(Fleet fleet) {
         return fleet.machines().stream().map(Machine::name).toList();
+    }
+
+    /// A fleet as earlier releases stored it, in which a mapping alone made a plain table of an export.
+    private static Policy remembering(String... mappings) {
+        Policy policy =
+                ProposalsTest.accepted(table(VINFO, mappings)).statedPolicy().ofNewFleet();
+        TableChoices tables = policy.tables();
+        return policy.with(
+                PolicySetting.TABLES, new TableChoices(tables.columns(), tables.leaveOut(), List.of(), tables.rings()));
     }
 }

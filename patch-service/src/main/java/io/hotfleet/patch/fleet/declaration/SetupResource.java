@@ -145,7 +145,7 @@ class SetupResource {
                 new ServiceAnswers(form.witness, form.keepApart));
         VendorData shipped = VendorFiles.shipped();
         VendorData data = new VendorData(fleets.catalogue(), shipped.pricePlans(), shipped.images());
-        List<Source> files = FleetFiles.sources(form.files, form.columns);
+        List<Source> files = FleetFiles.sources(form.files, form.columns, caller.hasLeft());
         FleetSetup.Context context = new FleetSetup.Context(
                 data,
                 clock.instant(),
