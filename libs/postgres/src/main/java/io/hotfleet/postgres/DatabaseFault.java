@@ -36,8 +36,10 @@ public enum DatabaseFault {
     /// How often a transaction is tried that gives way to others: there is always one that gets through.
     public static final int DEADLOCK_ATTEMPTS_MAX = 5;
 
-    /// Connection failure, insufficient resources, operator intervention.
-    private static final Set<String> CLASSES_UNREACHABLE = Set.of("08", "53", "57");
+    /// Connection failure, a refused login, a missing database, insufficient resources, operator intervention. The
+    /// login and the database are missing between the loss of a volume and its restore.
+    private static final Set<String> CLASSES_UNREACHABLE = Set.of("08", "28", "3D", "53", "57");
+
     private static final String CLASS_ROLLED_BACK = "40";
     private static final String CLASS_UNSTORABLE = "22";
     private static final String DISK_FULL = "53100";

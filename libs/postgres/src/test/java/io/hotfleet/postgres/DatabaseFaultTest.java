@@ -19,6 +19,8 @@ class DatabaseFaultTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({
         "08006, UNREACHABLE",
+        "28P01, UNREACHABLE",
+        "3D000, UNREACHABLE",
         "40P01, DEADLOCK",
         "53100, FULL",
         "53300, UNREACHABLE",
