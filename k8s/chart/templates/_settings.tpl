@@ -24,6 +24,7 @@
 {{- end }}
 {{- else if eq $database.type "included" }}
 {{- $_ := set $settings "HOTFLEET_DB_SSL_MODE" "disable" }}
+{{- $_ := set $settings "HOTFLEET_MONITORING_DAILY_BACKUP" (dig "backup" "enabled" true $database.included | toString) }}
 {{- else if eq $database.type "cloudnativepg" }}
 {{- $_ := set $settings "HOTFLEET_DB_HOST" "postgres-rw" }}
 {{- if $database.cloudnativepg.recovery.from }}

@@ -12,6 +12,13 @@ spec:
           annotations:
             summary: "{{ $labels.pod }} is not responding"
             description: "Prometheus cannot scrape this instance of {{ $labels.job }}. Check the pod's events and log."
+        - alert: HotfleetSchedulerMissing
+          expr: absent(up{namespace="hotfleet", job="patch-service"})
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: "Prometheus finds no instance of patch-service"
+            description: "No commands are issued, and no other alert about the fleets can fire. Check whether its pods are pending, or were scaled to zero."
         - alert: HotfleetErrors
           expr: sum by (job) (rate(http_server_requests_seconds_count{namespace="hotfleet", status=~"5..", status!="503"}[5m])) > 0
           for: 5m
@@ -40,6 +47,13 @@ spec:
           annotations:
             summary: "The disk of Hotfleet's database is full"
             description: "Reports are not stored, and rollouts do not continue. Free space on that disk."
+        - alert: HotfleetBackupFailed
+          expr: max(hotfleet_backup_failed) > 0
+          for: 0m
+          labels: {severity: warning}
+          annotations:
+            summary: "The scheduled backup of Hotfleet's database has failed or is overdue"
+            description: "On Kubernetes, check the events and the log of the Deployment postgres-backup. On one server, hotfleet status shows the cause."
         - alert: HotfleetRoundsStopped
           expr: sum(increase(hotfleet_patch_round_seconds_count[5m])) == 0
           for: 5m

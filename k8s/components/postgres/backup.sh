@@ -26,6 +26,15 @@ back_up() {
   done
 }
 
+# patch-service reports a problem if this time gets old. It creates the table when it first starts.
+record_newest() {
+  for newest in 2*Z; do :; done
+  [ ! -d "$newest" ] || psql --dbname=patch --quiet <<SQL || true
+select 'update daily_backup set newest = ''$newest'' where newest is distinct from ''$newest'''
+where to_regclass('daily_backup') is not null \gexec
+SQL
+}
+
 has_backup_of_today() {
   set -- "$(date -u +%Y%m%d)"T*Z
   [ -d "$1" ]
@@ -47,7 +56,7 @@ pause() {
   wait
 }
 
-# A failed backup ends the container, so that the cluster's monitoring reports it.
+# A failed backup ends the container, and Kubernetes starts the next attempt.
 daily() {
   trap 'exit 0' TERM
   rm -rf partial-*
@@ -56,6 +65,7 @@ daily() {
       await_databases
       back_up
     fi
+    record_newest
     pause
   done
 }
@@ -77,7 +87,7 @@ SQL
 
 case ${1:-} in
   daily) daily ;;
-  now) back_up ;;
+  now) back_up; record_newest ;;
   list) for name in 2*Z; do [ ! -d "$name" ] || echo "$name"; done ;;
   restore) restore "${2:?name a backup; the command list shows them}" ;;
   *) echo 'usage: backup.sh daily | now | list | restore NAME' >&2 && exit 2 ;;

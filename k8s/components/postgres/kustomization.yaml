@@ -5,4 +5,5 @@ resources: [postgres.yaml, backup.yaml]
 configMapGenerator:
   # This server has no certificate.
   - {name: hotfleet, behavior: merge, literals: [HOTFLEET_DB_SSL_MODE=disable]}
+  - {name: hotfleet, behavior: merge, literals: [HOTFLEET_MONITORING_DAILY_BACKUP=true]}
   - {name: postgres-backup, files: [backup.sh], options: {disableNameSuffixHash: true}}

@@ -9,6 +9,8 @@ images:
     newName: hotfleet/postgres
     newTag: 0.9.0
 # That image has pg_dump only if it was built with --postgres-clients.
+configMapGenerator:
+  - {name: hotfleet, behavior: merge, literals: [HOTFLEET_MONITORING_DAILY_BACKUP=false]}
 patches:
   - patch: '{apiVersion: apps/v1, kind: Deployment, metadata: {name: postgres-backup}, $patch: delete}'
   - patch: '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: postgres-backups}, $patch: delete}'

@@ -35,6 +35,7 @@ class DistributionTest {
             "audit_entry",
             "audit_head",
             "catalogue_version",
+            "daily_backup",
             "fleet",
             "flyway_schema_history",
             "import_failure",

@@ -19,4 +19,9 @@ interface MonitoringConfig {
 
     /// The file in which the supervisor lists its problems, such as a failed backup. `hotfleet up` sets it.
     Optional<Path> problemsFile();
+
+    /// Whether the [backup pod](../backup.md#the-included-database) runs, so that a missed backup is a problem. The
+    /// chart and the manifests set it.
+    @WithDefault("false")
+    boolean dailyBackup();
 }

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 
-/// The problems of Hotfleet itself, which concern every fleet: failed imports, and what the supervisor of `hotfleet up`
-/// has found.
+/// The problems of Hotfleet itself, which concern every fleet: failed imports, a missed backup, and what the
+/// supervisor of `hotfleet up` has found.
 @Singleton
 record ServerProblems(MonitoringConfig config, ImportFailures imports) implements ProblemSource {
     @Override
@@ -31,6 +31,9 @@ record ServerProblems(MonitoringConfig config, ImportFailures imports) implement
 
     List<Problem> current(Transaction sql) {
         List<Problem> found = new ArrayList<>(ofSupervisor());
+        if (config.dailyBackup()) {
+            DailyBackup.problem(sql).ifPresent(found::add);
+        }
         imports.current(sql).forEach((source, reason) -> {
             ProblemText cause =
                     switch (source) {

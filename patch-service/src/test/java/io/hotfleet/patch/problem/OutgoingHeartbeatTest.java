@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class OutgoingHeartbeatTest {
-    private record Config(Optional<String> heartbeatUrl, Duration heartbeatEvery, Optional<Path> problemsFile)
+    private record Config(
+            Optional<String> heartbeatUrl, Duration heartbeatEvery, Optional<Path> problemsFile, boolean dailyBackup)
             implements MonitoringConfig {}
 
     private final AtomicInteger beats = new AtomicInteger();
@@ -47,7 +48,7 @@ class OutgoingHeartbeatTest {
     @BeforeEach
     void start() throws IOException {
         file = Files.createTempFile("problems", ".properties");
-        Config config = new Config(Optional.empty(), Duration.ZERO, Optional.of(file));
+        Config config = new Config(Optional.empty(), Duration.ZERO, Optional.of(file), false);
         heartbeat = new OutgoingHeartbeat(config, new ServerProblems(config, imports), database);
         monitor = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         monitor.createContext("/hidden", exchange -> {

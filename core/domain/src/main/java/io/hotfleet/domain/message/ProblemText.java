@@ -187,6 +187,9 @@ public enum ProblemText implements MessageCode {
     CAUSE_SERVICE_DOWN(
             "A process has stopped, and its restart failed.",
             "Ein Prozess wurde beendet, und sein Neustart ist fehlgeschlagen."),
+    CAUSE_BACKUP_OVERDUE(
+            "The daily backup of the database is more than two hours overdue.",
+            "Die tägliche Sicherung der Datenbank ist seit mehr als zwei Stunden überfällig."),
     CAUSE_SERVER_REPORTS("The server reports: {0}", "Der Server meldet: {0}"),
     CAUSE_SETTINGS_REJECTED(
             "settings.properties is invalid, so the services run with their previous settings.",
@@ -448,6 +451,9 @@ public enum ProblemText implements MessageCode {
     DO_CHECK_BACKUP_FOLDER(
             "Check that the backup folder is writable and has enough space. The backup is retried every 15 minutes.",
             "Prüfen Sie, ob der Sicherungsordner beschreibbar ist und genug Platz hat. Die Sicherung wird alle 15 Minuten wiederholt."),
+    DO_CHECK_BACKUP_POD(
+            "Check the events and the log of the Deployment postgres-backup, and the free space of its volume.",
+            "Prüfen Sie die Ereignisse und das Protokoll des Deployments postgres-backup und den freien Platz seines Volumes."),
     DO_CHECK_INTERNET(
             "Check the server's internet access and its proxy. The import is retried automatically.",
             "Prüfen Sie den Internetzugang des Servers und seinen Proxy. Der Import wird automatisch wiederholt."),
