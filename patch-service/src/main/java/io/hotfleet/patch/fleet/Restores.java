@@ -5,6 +5,9 @@ import io.hotfleet.planner.action.Restore;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.Transaction;
+import io.hotfleet.postgres.audit.AuditTarget;
+import io.hotfleet.postgres.audit.AuditTrail;
+import io.hotfleet.postgres.audit.AuditedRequest;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.StartupEvent;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.NullMarked;
@@ -42,11 +46,14 @@ public final class Restores {
     private static final String POSITION = """
             select f.cursor, l.lost_until, l.simulated from fleet f join live_fleet l using (fleet) where f.id = $1""";
 
+    private static final String AUDIT_KIND = "restore";
+
     /// The database may be restored while this instance runs, and another instance may notice that first.
     private static final Duration REREAD_AFTER = Duration.ofSeconds(10);
 
     private final Database database;
     private final Fleets fleets;
+    private final AuditTrail trail;
     private final Clock clock;
     private final ExecutorService threads;
     private final Map<FleetId, Position> positions = new ConcurrentHashMap<>();
@@ -55,9 +62,10 @@ public final class Restores {
     /// @param mark identifies the fleet's latest restore to agents; null if there was none
     record Position(long lastCommand, @Nullable String mark, long readNanos) {}
 
-    Restores(Database database, Fleets fleets, Clock clock, @VirtualThreads ExecutorService threads) {
+    Restores(Database database, Fleets fleets, AuditTrail trail, Clock clock, @VirtualThreads ExecutorService threads) {
         this.database = database;
         this.fleets = fleets;
+        this.trail = trail;
         this.clock = clock;
         this.threads = threads;
     }
@@ -76,6 +84,9 @@ public final class Restores {
             }
             List<FleetId> real = LiveFleetTables.realFleets(transaction);
             real.forEach(fleet -> pause(transaction, fleets.lock(transaction, fleet), now));
+            AuditedRequest restore = request("start after a restore with the id " + id, now);
+            trail.note(transaction, restore, new AuditTarget(AUDIT_KIND, null, List.of()));
+            real.forEach(fleet -> audit(transaction, restore, fleet));
             return real;
         });
         positions.clear();
@@ -125,7 +136,9 @@ public final class Restores {
                     "An agent of fleet %s knows command %d, which the database does not. The fleet counts as restored"
                             + " from a backup, and stays paused until an operator resumes it",
                     fleet, seen);
-            pause(transaction, row, now());
+            Instant now = now();
+            pause(transaction, row, now);
+            audit(transaction, request("notice a restore from an agent's command " + seen, now), fleet);
         }
         return read(transaction, fleet);
     }
@@ -150,6 +163,14 @@ public final class Restores {
     private static void pause(Transaction transaction, FleetRow row, Instant now) {
         long minute = LiveFleetTables.read(transaction, row.number()).minute(now, row.clock());
         new Restore(new HoldTables(transaction, row.number()), minute).begin(now);
+    }
+
+    private void audit(Transaction transaction, AuditedRequest restore, FleetId fleet) {
+        trail.note(transaction, restore, new AuditTarget(AUDIT_KIND, fleet.value(), List.of()));
+    }
+
+    private static AuditedRequest request(String operation, Instant now) {
+        return new AuditedRequest(UUID.randomUUID(), now, "patch-service", "", operation);
     }
 
     private Instant now() {

@@ -177,6 +177,23 @@ class RestoredFleetTest extends LiveTest {
         resume();
         assertThat(markAfterCommand(issued + 1)).isEqualTo(mark);
         assertThat(fleet.open()).hasSize(1);
+        assertThat(auditedRestores()).containsExactly("notice a restore from an agent's command " + (issued + 1));
+    }
+
+    @Test
+    void restoreIsAuditedOnceForEachId() {
+        inJanuary("{}").machines(null, List.of("a"));
+        String id = UUID.randomUUID().toString();
+
+        restores.notice(id);
+        restores.notice(id);
+
+        assertThat(auditedRestores()).containsExactly("start after a restore with the id " + id);
+    }
+
+    private List<String> auditedRestores() {
+        return Api.get("audit?caller=patch-service&fleet=" + view().get("fleet").asText())
+                .findValuesAsText("operation");
     }
 
     private String markAfterCommand(long id) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.domain.audit.AuditHead;
 import io.hotfleet.postgres.Sql;
+import io.hotfleet.postgres.Transaction;
 import io.hotfleet.postgres.audit.AuditedRequest.Stage;
 import io.hotfleet.rest.AuditEntry;
 import io.hotfleet.rest.CurrentCaller;
@@ -94,6 +95,14 @@ public class AuditTrail {
         return recording
                 .begin()
                 .flatMap(before -> change.get().onItemOrFailure().call((_, failure) -> recording.end(before, failure)));
+    }
+
+    /// Records an event that the service has noticed by itself. Call it last in the transaction, because the trail
+    /// stays locked until the commit.
+    public void note(Transaction transaction, AuditedRequest request, AuditTarget target) {
+        ObjectNode event = request.event(clock.instant(), Stage.DONE, target);
+        event.putArray("changes");
+        transaction.rows(APPEND, event.toString());
     }
 
     /// Each filter may be null.
