@@ -9,11 +9,13 @@ import io.hotfleet.cli.doctor.SchedulingCheck;
 import io.hotfleet.cli.vendor.LocalVendorData;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
+import io.hotfleet.stack.server.BackupState;
 import io.hotfleet.stack.server.FreeSpace;
 import io.hotfleet.stack.supervisor.StackStatus;
 import io.hotfleet.stack.supervisor.SupervisorClient;
 import io.hotfleet.stack.supervisor.SystemdUnit;
 import io.hotfleet.stack.terminal.Messages;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -23,7 +25,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Show the address, process, health and memory of each part of the local stack.",
+        description =
+                "Show the address, process, health and memory of each part of the local stack, and its last backup.",
         footer = {
             "",
             "Exits with 0 if everything is ready, and with 1 otherwise, or if a fleet is not scheduled, the disk is full, or a backup, the certificate or the settings need attention."
@@ -49,6 +52,7 @@ final class StatusCommand implements Callable<Integer> {
             LocalVendorData.warnIfOutOfDate();
         }
         Optional<String> unscheduled = status.get().healthy() ? unscheduled() : Optional.empty();
+        BackupState backup = backup(status.get());
         if (json) {
             JsonMapper mapper = JsonMapper.builder()
                     .enable(SerializationFeature.INDENT_OUTPUT)
@@ -56,14 +60,35 @@ final class StatusCommand implements Callable<Integer> {
             ObjectNode shown = mapper.valueToTree(status.get());
             shown.put("diskFull", space.isFull());
             shown.put("fleetsUnscheduled", unscheduled.isPresent());
+            shown.set("backup", mapper.valueToTree(backup));
             System.out.println(mapper.writeValueAsString(shown));
         } else {
             print(status.get());
+            print(backup);
         }
         status.get().problems().forEach(Messages::print);
         unscheduled.ifPresent(trouble -> Messages.print(trouble + "; see the log of patch-service"));
         boolean needsAttention = !status.get().problems().isEmpty() || space.isFull() || unscheduled.isPresent();
         return status.get().healthy() && !needsAttention ? 0 : 1;
+    }
+
+    private static BackupState backup(StackStatus status) {
+        return status.members().stream().anyMatch(member -> member.state().equals(StackStatus.EXTERNAL))
+                ? BackupState.without(BackupState.Schedule.EXTERNAL_DATABASE)
+                : BackupState.of(Home.current(), Instant.now());
+    }
+
+    private static void print(BackupState backup) {
+        String text =
+                switch (backup.schedule()) {
+                    case ON ->
+                        backup.newest() == null
+                                ? "none yet; by default, daily backups begin once there is a real fleet"
+                                : "%s, %s".formatted(backup.newestAt(), backup.newest());
+                    case OFF -> "turned off; hotfleet up --backup-every 1d turns them on";
+                    case EXTERNAL_DATABASE -> "none; back up your own PostgreSQL with its tools";
+                };
+        System.out.printf("last scheduled backup  %s%n", text);
     }
 
     private static Optional<String> unscheduled() {

@@ -82,6 +82,21 @@ public record BackupSchedule(Path folder, Duration interval, int keep, Optional<
         }
     }
 
+    /// A folder that cannot be read has no backups; [#runIfDue] reports why.
+    BackupState state(Instant now) {
+        List<Path> files;
+        try {
+            files = upTo(now);
+        } catch (IOException e) {
+            files = List.of();
+        }
+        if (files.isEmpty()) {
+            return BackupState.without(BackupState.Schedule.ON);
+        }
+        Instant time = NAME.parse(time(files.getLast()), Instant::from);
+        return new BackupState(BackupState.Schedule.ON, files.getLast().toString(), time.toString());
+    }
+
     /// Oldest first. A file from a clock that was ahead must not suspend the schedule.
     private List<Path> upTo(Instant now) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {

@@ -24,6 +24,23 @@ class BackupScheduleTest {
     Path folder;
 
     @Test
+    void stateNamesTheNewestBackup() throws IOException {
+        Path backups = folder.resolve("backups");
+        BackupSchedule schedule = new BackupSchedule(backups, Duration.ofDays(1), 2, Optional.of(Path.of("key.asc")));
+        assertThat(schedule.state(START).newest()).isNull();
+
+        Instant nextDay = START.plus(Duration.ofDays(1));
+        schedule.runIfDue(START, BackupScheduleTest::create);
+        schedule.runIfDue(nextDay, BackupScheduleTest::create);
+
+        assertThat(schedule.state(nextDay))
+                .isEqualTo(new BackupState(
+                        BackupState.Schedule.ON,
+                        backups.resolve("scheduled-20270102T020000Z.zip.gpg").toString(),
+                        "2027-01-02T02:00:00Z"));
+    }
+
+    @Test
     void keepsTheNewestAndLeavesOtherFilesAlone() throws IOException {
         List.of("before-restore.zip", "scheduled-20990101T000000Z.zip").forEach(name -> create(folder.resolve(name)));
         BackupSchedule schedule = new BackupSchedule(folder, Duration.ofDays(1), 2, Optional.empty());

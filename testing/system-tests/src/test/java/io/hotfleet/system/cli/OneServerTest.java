@@ -225,7 +225,9 @@ class OneServerTest {
     @Order(LAST)
     void scheduledBackupRestoresTheAddressTheAuthorityAndTheSettings() throws Exception {
         Files.writeString(stack.cli().home().resolve("settings.properties"), "hotfleet.history.keep=123d\n");
-        Files.delete(awaitBackup());
+        Path first = awaitBackup();
+        assertThat(stack.cli().run("status").out()).contains("last scheduled backup", first.toString());
+        Files.delete(first);
 
         stack.restore(awaitBackup(), Cli.inTarget("restored server home").home());
 
