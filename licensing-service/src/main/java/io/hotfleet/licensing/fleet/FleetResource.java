@@ -45,10 +45,12 @@ class FleetResource {
     @Path("{fleet}")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "Create a fleet",
-            description = "The fleet runs in real time unless `clock` is given; its clock"
-                    + " then starts at `clock.at` and runs `clock.factor` times as fast. The call is idempotent,"
-                    + " and fails if the fleet exists with a different clock.")
+            summary = "Create an empty fleet in this service only",
+            description =
+                    "patch-service's `POST /api/v1/apply` creates a fleet with its machines in all services instead."
+                            + " The fleet runs in real time unless `clock` is given; its clock"
+                            + " then starts at `clock.at` and runs `clock.factor` times as fast. The call is idempotent,"
+                            + " and fails if the fleet exists with a different clock.")
     @APIResponse(responseCode = "201", description = "The fleet was created")
     @APIResponse(responseCode = "200", description = "The fleet already exists with the same definition")
     @APIResponse(responseCode = "409", description = "The fleet already exists with a different clock")

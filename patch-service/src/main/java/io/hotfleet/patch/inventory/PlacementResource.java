@@ -13,7 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 @Path("/api/v1/fleets/{fleet}/machines/{machine}/placement")
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Clusters, groups and hosts")
 @RunOnVirtualThread
 class PlacementResource {
     private final MachinePlacements placements;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @Path("/api/v1/fleets/{fleet}/paces")
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Policy", description = "A fleet's rules, and what a change of them would do")
 @RunOnVirtualThread
 @RegisterForReflection(targets = PaceOption.class, registerFullHierarchy = true)
 class PaceResource {

@@ -2,6 +2,7 @@ package io.hotfleet.patch.outcome;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.rollout.LiveFleetDriver;
 import io.hotfleet.patch.rollout.LiveTest;
 import io.hotfleet.patch.testing.Api;
@@ -68,6 +69,24 @@ class FleetExportTest extends LiveTest {
                         "hotfleet_problem_age_days{kind=STOPPED} 0.0",
                         "hotfleet_holds{} 1.0")
                 .doesNotContain("hotfleet_exposure_days{}");
+    }
+
+    @Test
+    void memoryFiguresThatAMachineHasNotReportedAreNull() {
+        inJanuary("{}").cluster("sql", 3, "null");
+        fleet.report("sql-2", Map.of("outcome", "PROGRESS", "vbs", "running"));
+        fleet.report(
+                "sql-3",
+                Map.of("outcome", "PROGRESS", "vbs", "running", "hooks", 11, "patchKiB", 100, "retainedKiB", 0));
+
+        List<JsonNode> machines =
+                Api.get(fleet.path("/machines")).path("items").valueStream().toList();
+
+        assertThat(machines)
+                .map(machine ->
+                        "%s %s %s".formatted(machine.get("hooks"), machine.get("patchKiB"), machine.get("retainedKiB")))
+                .containsExactly("null null null", "null null null", "11 100 0");
+        assertThat(Api.get(fleet.path("/machines/sql-2"))).isEqualTo(machines.get(1));
     }
 
     @Test

@@ -25,7 +25,10 @@ import org.jspecify.annotations.NullMarked;
 @Path("/api/v1/fleets/{fleet}/declaration")
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(
+        name = "Registration without files",
+        description =
+                "For programs that keep their own inventory. With a table or a fleet file, use `POST /api/v1/apply` instead")
 @RunOnVirtualThread
 class DeclarationResource {
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @Path("/api/v1/fleets/{fleet}/host-risks")
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Clusters, groups and hosts")
 @RunOnVirtualThread
 class HostRiskResource {
     private final LiveServices services;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 @Path("/api/v1/fleets/{fleet}/change-preview")
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Policy")
 @RunOnVirtualThread
 class ChangePreviewResource {
     private final DeclarationPlanner plans;

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/fleets/{fleet}")
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Machines")
 @RunOnVirtualThread
 class ChoreResource {
     static final int MACHINES_MAX = 1_000;
@@ -133,6 +133,7 @@ class ChoreResource {
     @Audited("cluster")
     @Path("witnesses/{cluster}")
     @Operation(summary = "Replace the witness of a live fleet's cluster, and its host")
+    @Tag(name = "Clusters, groups and hosts")
     public void witness(
             @PathParam("fleet") FleetId fleet, @PathParam("cluster") String cluster, @NotNull WitnessEdit edit) {
         fleets.run(fleet, in -> new Chores(in).setWitness(cluster, edit));

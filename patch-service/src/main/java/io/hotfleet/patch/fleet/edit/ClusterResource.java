@@ -32,7 +32,7 @@ import org.jboss.resteasy.reactive.RestResponse;
 @Path("/api/v1/fleets/{fleet}/clusters")
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Clusters, groups and hosts", description = "Which machines depend on each other")
 @RunOnVirtualThread
 class ClusterResource {
     private final FleetService service;
@@ -53,6 +53,7 @@ class ClusterResource {
             description = "Register a cluster before its nodes. Repeating the request changes nothing. It can change"
                     + " `witnessHost`, `storageSpacesDirect` and `dynamicQuorum` of a registered cluster; any other"
                     + " difference returns 409.")
+    @Tag(name = "Registration without files")
     public ImportResult enter(@PathParam("fleet") FleetId fleet, @NotNull List<ClusterBody> clusters) {
         return service.clusters(fleet, clusters);
     }

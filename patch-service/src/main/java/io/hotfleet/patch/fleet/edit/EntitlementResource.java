@@ -17,7 +17,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 @Path("/api/v1/fleets/{fleet}/entitlements")
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Machines")
 @RunOnVirtualThread
 class EntitlementResource {
     private final FleetQueries queries;

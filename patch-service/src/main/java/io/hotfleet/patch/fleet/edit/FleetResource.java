@@ -47,7 +47,7 @@ import org.jboss.resteasy.reactive.RestResponse;
 @Path("/api/v1/fleets/{fleet}")
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets", description = "Fleets, their clusters and machines")
+@Tag(name = "Fleets", description = "Create, change, export and delete fleets")
 @RunOnVirtualThread
 class FleetResource {
     private final FleetService service;
@@ -74,11 +74,12 @@ class FleetResource {
     @PUT
     @Audited("fleet")
     @Operation(
-            summary = "Create a fleet",
-            description =
-                    "A fleet without a `clock` is real: it is created paused, and expects heartbeats unless another tool"
-                            + " installs its updates. A fleet with a `clock` is for tests, and starts at once."
-                            + " Repeating the request changes nothing; a different body returns 409.")
+            summary = "Create an empty fleet in this service only",
+            description = "`POST /api/v1/apply` creates a fleet with its machines in all services instead."
+                    + " A fleet without a `clock` is real: it is created paused, and expects heartbeats unless another tool"
+                    + " installs its updates. A fleet with a `clock` is for tests, and starts at once."
+                    + " Repeating the request changes nothing; a different body returns 409.")
+    @Tag(name = "Registration without files")
     public Defined define(@PathParam("fleet") FleetId fleet, @NotNull FleetBody body) {
         return new Defined(fleet, service.define(fleet, body, caller.get().subject()));
     }
@@ -92,6 +93,7 @@ class FleetResource {
     @GET
     @Path("policy")
     @Operation(summary = "Show a fleet's policy, including defaults")
+    @Tag(name = "Policy")
     public RestResponse<Policy> currentPolicy(@PathParam("fleet") FleetId fleet) {
         Versioned<FleetView> shown = queries.fleet(fleet);
         return new Versioned<>(((FleetDefinition) shown.value().definition()).policy(), shown.version()).answer();
@@ -107,6 +109,7 @@ class FleetResource {
                             + " list or map that it sends replaces the live one. Rings are reassigned and every unit is"
                             + " rescheduled; commands that have started continue. `coordination` cannot change."
                             + " With `If-Match`, the response is 412 if the fleet has changed since it was read.")
+    @Tag(name = "Policy")
     public RestResponse<Policy> policy(
             @PathParam("fleet") FleetId fleet,
             @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
@@ -143,6 +146,7 @@ class FleetResource {
             summary = "Register up to 1,000 machines",
             description = "If its `cluster` does not list a machine, it joins as a voting node. A new machine of a real"
                     + " fleet needs a window: its own, its cluster's, or one for every ring.")
+    @Tag(name = "Registration without files")
     public ImportResult machines(
             @PathParam("fleet") FleetId fleet,
             @RestQuery("anyTime") boolean anyTime,
@@ -155,6 +159,7 @@ class FleetResource {
     @Operation(
             summary = "List machines with their reported state, by name",
             description = "`name` selects one machine; the page is empty if the fleet has no such machine.")
+    @Tag(name = "Machines")
     public Page<MachineView> list(
             @PathParam("fleet") FleetId fleet,
             @RestQuery String name,

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @Path("/api/v1/fleets/{fleet}/machines/{machine}/window")
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Machines")
 @RunOnVirtualThread
 class MachineWindowResource {
 

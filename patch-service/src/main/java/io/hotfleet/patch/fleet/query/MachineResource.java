@@ -23,7 +23,7 @@ import org.jboss.resteasy.reactive.RestQuery;
 
 @Path("/api/v1/fleets/{fleet}/machines/{machine}")
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Machines", description = "What machines have reported, and changes of their rings, windows and hosts")
 @RunOnVirtualThread
 class MachineResource {
     private final FleetService service;

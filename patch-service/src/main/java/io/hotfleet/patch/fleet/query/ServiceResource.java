@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @Path("/api/v1/fleets/{fleet}/services")
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Clusters, groups and hosts")
 @RunOnVirtualThread
 class ServiceResource {
     private final ServiceQueries queries;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 
 @Path("/api/v1/fleets/{fleet}/groups")
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Fleets")
+@Tag(name = "Clusters, groups and hosts")
 @RunOnVirtualThread
 @NullMarked
 class GroupResource {
