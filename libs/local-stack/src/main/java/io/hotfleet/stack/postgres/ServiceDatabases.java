@@ -3,6 +3,7 @@ package io.hotfleet.stack.postgres;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,6 +13,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.net.ssl.SSLHandshakeException;
 
 /// One database and one role for each service; no role may connect to another's database.
 public final class ServiceDatabases {
@@ -50,6 +52,13 @@ public final class ServiceDatabases {
             }
             return accounts;
         } catch (SQLException e) {
+            if (e.getCause() instanceof SSLHandshakeException handshake
+                    && handshake.getCause() instanceof CertificateException) {
+                throw Failure.of(
+                        "the certificate of the database on %s cannot be verified with the authority in %s"
+                                .formatted(admin.shown(), admin.encryption().authority()),
+                        e);
+            }
             throw NOT_ALLOWED.equals(e.getSQLState())
                     ? Failure.badInput(
                             "%s does not have permission to create databases on %s; create %s first, or set another user in %s"
