@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # sourced by .ci/run, which defines quietly, once, omit, skip and the paths of the local tools
 # Finds or installs the tools of the tests. Once its variable is set, a test that cannot use its tool fails.
 
-# Packages of conda-forge. Chromium, HAProxy, Prometheus and zsh have the versions of the machine's distribution.
+# Packages of conda-forge. Chromium, HAProxy, zsh and the other Prometheus have the versions of the machine's distribution.
 readonly -A CONDA_VERSIONS=(
   [actionlint]=1.7.12
   [kubernetes-client]=1.34.3
@@ -9,6 +9,7 @@ readonly -A CONDA_VERSIONS=(
   [openjdk]=21.0.10
   [postgresql]=18.6
   [powershell]=7.6.6
+  [prometheus]=2.34.0 # for the cluster; Debian's cannot discover targets there
   [python]=3.12.15 # for Patroni; 3.13 rejects a cluster whose authority has no key usage extension
   [shellcheck]=0.11.0
 )
@@ -115,6 +116,36 @@ use_samba() {
 use_kubernetes_clients() {
   use_program HOTFLEET_TEST_KUBECTL kubectl kubernetes-client 'the tests of the manifests'
   [ -z "${HOTFLEET_TEST_KUBECTL:-}" ] || use_program HOTFLEET_TEST_HELM helm kubernetes-helm 'the tests of the chart'
+}
+
+# What the backup pod and the Prometheus of the cluster's tests run.
+use_operation_tools() {
+  if [[ -n ${HOTFLEET_TEST_POSTGRES_CLIENTS:-} && -n ${HOTFLEET_TEST_PROMETHEUS:-} ]]; then
+    return
+  elif has micromamba; then
+    from_conda operation "postgresql=${CONDA_VERSIONS[postgresql]}" "prometheus=${CONDA_VERSIONS[prometheus]}"
+    export HOTFLEET_TEST_POSTGRES_CLIENTS=$cache/operation/bin HOTFLEET_TEST_PROMETHEUS=$cache/operation/bin/prometheus
+  else
+    omit 'the restore and the alerts on Kubernetes: install micromamba'
+  fi
+}
+
+build_release() { # folder, commit
+  git clone -q --no-checkout . "$1" && git -C "$1" checkout -q "$2" &&
+    HOTFLEET_NO_BUILD='' "$1/hotfleet" images --base none --no-cache --no-cluster-node
+}
+
+# Only the newest recorded release has OpenAPI documents.
+use_previous_release() {
+  local commit
+  [ -z "${HOTFLEET_TEST_PREVIOUS_RELEASE:-}" ] || return 0
+  commit=$(basename "$(dirname testing/releases/*/openapi)")
+  if git cat-file -e "$commit" 2>/dev/null; then
+    cached "release-$commit" build_release "$cache/release-$commit" "$commit"
+    export HOTFLEET_TEST_PREVIOUS_RELEASE=$cache/release-$commit
+  else
+    omit "the upgrade on Kubernetes: fetch the commit $commit"
+  fi
 }
 
 install_python() { # folder, file of requirements

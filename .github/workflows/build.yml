@@ -41,9 +41,13 @@ jobs:
 
   cluster:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: '25', cache: maven}
       - uses: helm/kind-action@v1

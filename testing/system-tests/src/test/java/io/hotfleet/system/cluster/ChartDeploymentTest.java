@@ -10,9 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -100,13 +98,7 @@ class ChartDeploymentTest extends DeploymentChecks {
                 "--set=" + value));
         Deployed.awaitWorkloads();
         // A port-forward could otherwise choose a pod that is shutting down.
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(2))
-                .pollInterval(Duration.ofSeconds(2))
-                .until(() -> Cluster.json("get", "pods,jobs", "-n", NAMESPACE)
-                        .path("items")
-                        .valueStream()
-                        .noneMatch(object -> object.path("metadata").has("deletionTimestamp")));
+        Deployed.awaitDeletions();
         Cluster.kubectl("wait", "jobs", "--all", "-n", NAMESPACE, "--for=condition=complete", "--timeout=180s");
         return output;
     }

@@ -8,9 +8,13 @@ import io.hotfleet.system.stack.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -37,6 +41,22 @@ final class Cluster implements ExecutionCondition {
     /// Says what kubectl said on standard output.
     static String kubectl(String... arguments) {
         return kubectlWith(null, arguments);
+    }
+
+    static String inNamespace(String... arguments) {
+        return kubectl(
+                Stream.concat(Stream.of("-n", NAMESPACE), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    static void apply(String manifest) {
+        kubectlWith(manifest, "apply", "-n", NAMESPACE, "-f", "-");
+    }
+
+    static ConditionFactory patiently() {
+        return Awaitility.await()
+                .atMost(Duration.ofMinutes(10))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(2));
     }
 
     static JsonNode json(String... arguments) {

@@ -28,6 +28,13 @@ final class Deployed implements BeforeAllCallback {
         }
     }
 
+    static void awaitDeletions() {
+        Cluster.patiently().until(() -> Cluster.json("get", "pods,jobs", "-n", Cluster.NAMESPACE)
+                .path("items")
+                .valueStream()
+                .noneMatch(object -> object.path("metadata").has("deletionTimestamp")));
+    }
+
     /// Whoever drains a node must not wait for this suite's disruption budgets.
     static void remove() {
         Cluster.kubectl("delete", "namespace", Cluster.NAMESPACE, "--ignore-not-found", "--timeout=120s");

@@ -1,8 +1,9 @@
 package io.hotfleet.system.cluster;
 
 import static io.hotfleet.system.cluster.Cluster.NAMESPACE;
+import static io.hotfleet.system.cluster.Cluster.inNamespace;
+import static io.hotfleet.system.cluster.Cluster.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.access.Api;
@@ -17,8 +18,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -60,7 +59,7 @@ class DisturbedScenarioTest {
 
     @BeforeAll
     static void runWithOneSimulator() throws IOException {
-        token = kubectl("create", "token", "hotfleet-operator", "--audience=hotfleet", "--duration=2h")
+        token = inNamespace("create", "token", "hotfleet-operator", "--audience=hotfleet", "--duration=2h")
                 .strip();
         // No test deletes this pod.
         tunnel = Tunnel.open("port-forward", "-n", NAMESPACE, "pod/node-simulator-0", ":8080");
@@ -77,22 +76,22 @@ class DisturbedScenarioTest {
         if (tunnel != null) {
             tunnel.close();
         }
-        kubectl("scale", SIMULATORS, "--replicas=1");
-        kubectl("wait", "--for=delete", "pod/node-simulator-1", "pod/node-simulator-2", "--timeout=120s");
+        inNamespace("scale", SIMULATORS, "--replicas=1");
+        inNamespace("wait", "--for=delete", "pod/node-simulator-1", "pod/node-simulator-2", "--timeout=120s");
     }
 
     @Test
     @Order(1)
     void newPodThatStaysPendingChangesNoFigure() {
         assertSameFiguresWhile(
-                () -> keepPending("node-simulator-1", () -> kubectl("scale", SIMULATORS, "--replicas=2")));
+                () -> keepPending("node-simulator-1", () -> inNamespace("scale", SIMULATORS, "--replicas=2")));
     }
 
     @Test
     @Order(2)
     void scalingToThreeSimulatorsChangesNoFigure() {
         assertSameFiguresWhile(() -> {
-            kubectl("scale", SIMULATORS, "--replicas=3");
+            inNamespace("scale", SIMULATORS, "--replicas=3");
             awaitReadySimulators(3);
         });
     }
@@ -100,11 +99,11 @@ class DisturbedScenarioTest {
     @Test
     @Order(3)
     void lostPodWhoseReplacementStaysPendingChangesNoFigure() {
-        kubectl("scale", SIMULATORS, "--replicas=3");
+        inNamespace("scale", SIMULATORS, "--replicas=3");
         awaitReadySimulators(3);
 
         assertSameFiguresWhile(
-                () -> keepPending("node-simulator-1", () -> kubectl("delete", "pod/node-simulator-1", "--now")));
+                () -> keepPending("node-simulator-1", () -> inNamespace("delete", "pod/node-simulator-1", "--now")));
     }
 
     @Test
@@ -113,7 +112,7 @@ class DisturbedScenarioTest {
         String before = leader();
 
         assertSameFiguresWhile(() -> {
-            kubectl("delete", "pod", "--selector=app=patch-service", "--now");
+            inNamespace("delete", "pod", "--selector=app=patch-service", "--now");
             patiently().until(() -> !leader().isEmpty() && !leader().equals(before));
             Deployed.awaitWorkloads();
         });
@@ -136,24 +135,24 @@ class DisturbedScenarioTest {
 
     /// @param creation makes the StatefulSet create the pod
     private static void keepPending(String pod, Runnable creation) {
-        kubectl("cordon", "--selector=kubernetes.io/os=linux");
+        inNamespace("cordon", "--selector=kubernetes.io/os=linux");
         try {
             creation.run();
-            patiently().during(PENDING).until(() -> kubectl(
+            patiently().during(PENDING).until(() -> inNamespace(
                             "get", "pod", pod, "--ignore-not-found", "--output=jsonpath={.status.phase}")
                     .equals("Pending"));
         } finally {
-            kubectl("uncordon", "--selector=kubernetes.io/os=linux");
+            inNamespace("uncordon", "--selector=kubernetes.io/os=linux");
         }
-        kubectl("wait", "--for=condition=Ready", "pod/" + pod, "--timeout=360s");
+        inNamespace("wait", "--for=condition=Ready", "pod/" + pod, "--timeout=360s");
     }
 
     private static void awaitReadySimulators(int count) {
-        kubectl("wait", SIMULATORS, "--for=jsonpath={.status.readyReplicas}=" + count, "--timeout=360s");
+        inNamespace("wait", SIMULATORS, "--for=jsonpath={.status.readyReplicas}=" + count, "--timeout=360s");
     }
 
     private static String leader() {
-        return kubectl("get", "lease/hotfleet-rollouts", "--output=jsonpath={.spec.holderIdentity}");
+        return inNamespace("get", "lease/hotfleet-rollouts", "--output=jsonpath={.spec.holderIdentity}");
     }
 
     /// The request gets 503 while patch-service has no pod.
@@ -182,14 +181,5 @@ class DisturbedScenarioTest {
                                 && Json.parse(answer.body()).path("finished").asBoolean(true));
         assertThat(verdict.status()).as(verdict.body()).isEqualTo(200);
         return Json.parse(verdict.body()).required("figures");
-    }
-
-    private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofMinutes(10)).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(2));
-    }
-
-    private static String kubectl(String... arguments) {
-        return Cluster.kubectl(
-                Stream.concat(Stream.of("-n", NAMESPACE), Stream.of(arguments)).toArray(String[]::new));
     }
 }

@@ -106,7 +106,7 @@ public record Rendering(Map<String, JsonNode> objects) {
         return helm;
     }
 
-    private static Cli.Result run(List<String> command) {
+    static Cli.Result run(List<String> command) {
         try {
             Path out = Files.createTempFile("rendering", ".out");
             Path err = Files.createTempFile("rendering", ".err");

@@ -18,9 +18,16 @@ public record ExtraService(int port, Process process, Path log) implements AutoC
     /// @param portSetting the environment variable that tells it its port
     public static ExtraService start(String module, String portSetting, Map<String, String> settings)
             throws IOException {
-        int port = TestPorts.next();
+        return start(module, packaged(module), TestPorts.next(), portSetting, settings);
+    }
+
+    public static Path packaged(String module) {
+        return Cli.ROOT.resolve(module + "/target/quarkus-app/quarkus-run.jar");
+    }
+
+    public static ExtraService start(
+            String module, Path jar, int port, String portSetting, Map<String, String> settings) throws IOException {
         Path log = Path.of("target", "extra-%s-%d.log".formatted(Path.of(module).getFileName(), port));
-        Path jar = Cli.ROOT.resolve(module + "/target/quarkus-app/quarkus-run.jar");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-XX:TieredStopAtLevel=1",
