@@ -133,7 +133,7 @@ class UploadGateTest {
     static ValidatableResponse assertSignedOut(RequestSpecification sender, String path) {
         return cutOffForm(sender, path)
                 .statusCode(401)
-                .body(allOf(containsString("class=\"trouble\""), containsString("your session has expired")));
+                .body(allOf(containsString("class=\"trouble "), containsString("your session has expired")));
     }
 
     private static void assertParsed(RequestSpecification sender, String path) {

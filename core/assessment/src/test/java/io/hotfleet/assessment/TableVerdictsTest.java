@@ -156,6 +156,18 @@ class TableVerdictsTest {
         }
     }
 
+    @Test
+    void columnThatIsGuessedToNameAClusterLeavesNoServerWithoutItsPartners() {
+        Source table = Sources.text("t.csv", """
+                name;product;Verbund
+                web-1;windows-server-2025;
+                web-2;windows-server-2025;cl01
+                web-3;windows-server-2025;cl01
+                """);
+
+        assertThat(check(table)).allMatch(MachineLine::related);
+    }
+
     static LongStream seeds() {
         return LongStream.range(0, Boolean.getBoolean("hotfleet.all-seeds") ? 2_000 : SEEDS);
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import java.util.function.IntUnaryOperator;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.apply.GroupProposal;
@@ -59,32 +60,29 @@ record GroupProposals(
     /// @param patchGroups by machine; empty or absent if its ring has the group's name
     List<GroupProposal> among(List<MachineGroup> groups, Policy policy, Map<String, String> patchGroups) {
         // An exported fleet file lists the proposed groups too, and the table beside it may add members to them.
-        Set<String> grouped = groups.stream()
-                .filter(group -> !GroupNames.isOfProposal(group.name()))
-                .flatMap(group -> group.machines().stream())
-                .collect(Collectors.toSet());
+        Set<String> grouped =
+                members(groups, name -> !GroupNames.isOfProposal(name) && !GroupNames.isOfDoubtfulCluster(name));
+        // A cluster that is only guessed must not take its partners from a server outside it.
+        Set<String> guessed = members(groups, GroupNames::isOfDoubtfulCluster);
         Set<String> hosts = policy.allPlacements().stream()
                 .map(Placement::host)
                 .filter(Objects::nonNull)
                 .map(HostName::label)
                 .collect(Collectors.toSet());
-        FleetRings rings = new FleetRings(
-                machines,
-                policy.with(PolicySetting.ORDER, List.of()),
-                FleetRings.DEFAULT_SEED,
-                machine -> RingUnit.Takes.UNKNOWN);
+        IntUnaryOperator rings = statedRings(policy);
         Set<String> testServers = testServers(policy, rings, patchGroups);
         Map<String, String> pools = labels(ColumnUse.POOL);
         Map<String, String> applications = labels(ColumnUse.APPLICATION);
         // A column may spell a domain otherwise than DNS does, so the two are not mixed.
         Map<String, String> domains = byMachine(columns -> columns.likelyDomains);
         domains.putAll(byMachine(columns -> columns.domains));
+        boolean hasFleetFile = files.stream().anyMatch(InventoryFile::isFleetFile);
         List<GroupCandidates.Server> servers = new ArrayList<>();
         for (Machine machine : machines) {
             String name = machine.name();
             boolean excluded =
                     grouped.contains(name) || testServers.contains(name) || hosts.contains(HostName.label(name));
-            if (!excluded && isOrdinaryServer(machine) && !lookup.isOnlyInFleetFiles(name)) {
+            if (!excluded && isOrdinaryServer(machine) && !(hasFleetFile && lookup.isOnlyInFleetFiles(name))) {
                 servers.add(new GroupCandidates.Server(
                         name,
                         domains.isEmpty() ? lookup.domain(name) : domains.getOrDefault(name, ""),
@@ -101,6 +99,7 @@ record GroupProposals(
         Map<String, MaintenanceWindow> windows = windows(policy, rings);
         List<GroupProposal> all = new GroupCandidates(servers, answers)
                 .toList().stream()
+                        .filter(proposal -> !guessed.containsAll(proposal.machines()))
                         .map(proposal -> judged(proposal, windows, policy))
                         .toList();
         long answered = all.stream().filter(one -> !one.lacksAnswer()).count();
@@ -110,6 +109,25 @@ record GroupProposals(
                 .sorted(Comparator.comparing(GroupProposal::evidence)
                         .thenComparing(GroupProposal::name, String.CASE_INSENSITIVE_ORDER))
                 .toList();
+    }
+
+    private static Set<String> members(List<MachineGroup> groups, Predicate<String> byName) {
+        return groups.stream()
+                .filter(group -> byName.test(group.name()))
+                .flatMap(group -> group.machines().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /// By the position of a machine, the ring that names it, or else the one that takes the rest.
+    private IntUnaryOperator statedRings(Policy policy) {
+        if (policy.rings().stream().noneMatch(Policy.Ring::namesMembers)) {
+            return machine -> policy.broadRing();
+        }
+        return new FleetRings(
+                machines,
+                policy.with(PolicySetting.ORDER, List.of()),
+                FleetRings.DEFAULT_SEED,
+                machine -> RingUnit.Takes.UNKNOWN)::stated;
     }
 
     /// Similar names are weak evidence, so they apply by default only if all turns fit into one opening of their
@@ -141,14 +159,14 @@ record GroupProposals(
     }
 
     /// By machine, its own window or else that of its ring.
-    private Map<String, MaintenanceWindow> windows(Policy policy, FleetRings rings) {
+    private Map<String, MaintenanceWindow> windows(Policy policy, IntUnaryOperator rings) {
         List<MaintenanceWindow> ofRings = policy.windowsOfRings();
         Map<Window, MaintenanceWindow> resolved = new HashMap<>();
         Map<String, MaintenanceWindow> windows = new HashMap<>();
         for (int i = 0; i < machines.size(); i++) {
             Window own = machines.get(i).window();
             MaintenanceWindow window =
-                    own == null ? ofRings.get(rings.stated(i)) : resolved.computeIfAbsent(own, Window::resolve);
+                    own == null ? ofRings.get(rings.applyAsInt(i)) : resolved.computeIfAbsent(own, Window::resolve);
             if (window != null) {
                 windows.put(machines.get(i).name(), window);
             }
@@ -163,7 +181,7 @@ record GroupProposals(
                 && !machine.facts().roles().contains(MachineRole.HYPER_V);
     }
 
-    private Set<String> testServers(Policy policy, FleetRings rings, Map<String, String> patchGroups) {
+    private Set<String> testServers(Policy policy, IntUnaryOperator rings, Map<String, String> patchGroups) {
         Map<String, Boolean> judged = new HashMap<>();
         Predicate<String> isTest = word -> judged.computeIfAbsent(word, PatchGroup::namesTests);
         Map<String, String> environments = labels(ColumnUse.ENVIRONMENT);
@@ -172,7 +190,7 @@ record GroupProposals(
             String name = machines.get(i).name();
             String group = patchGroups.getOrDefault(name, "");
             // A production server may be patched with the test servers, so its environment decides first.
-            String word = environments.getOrDefault(name, group.isEmpty() ? policy.ringName(rings.stated(i)) : group);
+            String word = environments.getOrDefault(name, group.isEmpty() ? policy.ringName(rings.applyAsInt(i)) : group);
             if (isTest.test(word)) {
                 found.add(name);
             }

@@ -30,20 +30,27 @@ final class NameSeries {
 
     private final Map<String, Integer> sidesByStem = new HashMap<>();
     private final Set<String> labels = new HashSet<>();
+    private final Map<String, List<String>> stemsByLabel = new HashMap<>();
     private final Map<String, Integer> sizes = new HashMap<>();
 
     NameSeries(List<String> names) {
         names.forEach(name -> labels.add(HostName.label(name)));
         labels.forEach(label -> withoutSide(label).ifPresent(stem -> sidesByStem.merge(stem, 1, Integer::sum)));
-        labels.forEach(label -> stems(label).stream().distinct().forEach(stem -> sizes.merge(stem, 1, Integer::sum)));
+        for (String label : labels) {
+            List<String> stems = stems(label);
+            stemsByLabel.put(label, stems);
+            Set.copyOf(stems).forEach(stem -> sizes.merge(stem, 1, Integer::sum));
+        }
     }
 
     /// What the names of the machine's series have in common, in lower case; empty if it belongs to none.
     String stem(String name) {
-        return stems(HostName.label(name)).stream()
-                .filter(stem -> sizes.getOrDefault(stem, 0) > 1)
-                .findFirst()
-                .orElse("");
+        for (String stem : stemsByLabel.getOrDefault(HostName.label(name), List.of())) {
+            if (sizes.getOrDefault(stem, 0) > 1) {
+                return stem;
+            }
+        }
+        return "";
     }
 
     private List<String> stems(String label) {
