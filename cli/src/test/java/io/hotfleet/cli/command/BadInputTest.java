@@ -71,7 +71,7 @@ class BadInputTest {
                 argumentSet("50 MB of YAML", new byte[50 * MIB], "16 MiB", none()),
                 argumentSet(
                         "two encodings",
-                        new byte[] {(byte) 0xC3, (byte) 0xBC, ':', (byte) 0xFC, '\n'},
+                        ("# " + "Ã¼".repeat(20) + "\nfleet: ü\n").getBytes(StandardCharsets.ISO_8859_1),
                         "UTF-8",
                         none()));
     }

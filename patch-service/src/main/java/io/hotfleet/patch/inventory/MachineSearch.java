@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Finds machines by a part of their own or their cluster's name, by a pattern for either, or by the name of their
-// host.
+/// host.
 @NullMarked
 final class MachineSearch implements Predicate<MachineRow> {
 

@@ -192,13 +192,7 @@ class MonthlyReportTest extends LiveTest {
         Api.post(fleet.path("/pause"), Map.of("reason", "audit")).ok();
         fleet.steer(ROLLOUT, "skip?machine=a");
         settle(DAY);
-        Api.put(
-                        fleet.path("/holds/h"),
-                        Map.of(
-                                "reason",
-                                "second",
-                                "until",
-                                clock.instant().plus(DAY).toString()))
+        Api.put(fleet.path("/holds/h"), Map.of("reason", "second", "until", "2025-01-16T19:00:00Z"))
                 .ok();
         fleet.delete("/blocks/" + BASELINE);
         Api.post(fleet.path("/resume"), "").ok();

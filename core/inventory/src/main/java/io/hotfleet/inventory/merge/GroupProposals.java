@@ -1,6 +1,5 @@
 package io.hotfleet.inventory.merge;
 
-import java.util.function.IntUnaryOperator;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.apply.GroupProposal;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -190,7 +190,8 @@ record GroupProposals(
             String name = machines.get(i).name();
             String group = patchGroups.getOrDefault(name, "");
             // A production server may be patched with the test servers, so its environment decides first.
-            String word = environments.getOrDefault(name, group.isEmpty() ? policy.ringName(rings.applyAsInt(i)) : group);
+            String word =
+                    environments.getOrDefault(name, group.isEmpty() ? policy.ringName(rings.applyAsInt(i)) : group);
             if (isTest.test(word)) {
                 found.add(name);
             }
