@@ -42,13 +42,15 @@ class SessionStore {
 
     private final Pool pool;
     private final AuditTrail trail;
+    private final SessionIds ids;
 
     /// @param checkedAt when the directory last confirmed the account and its groups
     record Session(String name, String sid, List<String> groups, long passwordSet, Instant checkedAt, Instant end) {}
 
-    SessionStore(Pool pool, AuditTrail trail) {
+    SessionStore(Pool pool, AuditTrail trail, SessionIds ids) {
         this.pool = pool;
         this.trail = trail;
+        this.ids = ids;
     }
 
     static String hash(String text) {
@@ -57,7 +59,7 @@ class SessionStore {
     }
 
     void add(String secret, Account account, AuditedRequest request) {
-        add(hash(secret), account.name(), account.sid(), account.groups(), account.passwordSet(), request);
+        add(ids.of(secret), account.name(), account.sid(), account.groups(), account.passwordSet(), request);
     }
 
     /// Only audits the sign-in, once for each token and address, so that a viewer cannot fill the audit trail.
@@ -97,7 +99,7 @@ class SessionStore {
                                 row.getOffsetDateTime(4).toInstant(),
                                 row.getOffsetDateTime(5).toInstant()),
                         FIND,
-                        hash(secret),
+                        ids.of(secret),
                         Sql.time(now)))
                 .stream()
                 .findFirst();
@@ -105,11 +107,11 @@ class SessionStore {
 
     void checked(String secret, Session session) {
         String[] groups = session.groups().toArray(String[]::new);
-        await(Sql.run(pool, CHECKED, hash(secret), session.name(), groups, Sql.time(session.checkedAt())));
+        await(Sql.run(pool, CHECKED, ids.of(secret), session.name(), groups, Sql.time(session.checkedAt())));
     }
 
     void remove(String secret) {
-        await(Sql.run(pool, REMOVE, hash(secret)));
+        await(Sql.run(pool, REMOVE, ids.of(secret)));
     }
 
     private static <T> T await(Uni<T> result) {

@@ -34,10 +34,12 @@ class TokenSessions {
 
     private final Pool pool;
     private final Clock clock;
+    private final SessionIds ids;
 
-    TokenSessions(Pool pool, Clock clock) {
+    TokenSessions(Pool pool, Clock clock, SessionIds ids) {
         this.pool = pool;
         this.clock = clock;
+        this.ids = ids;
     }
 
     ConsoleSession begin(String token, String name) {
@@ -45,7 +47,7 @@ class TokenSessions {
         Instant now = clock.instant();
         Instant end = now.plus(SessionStore.LIFETIME);
         Sql.run(pool, PRUNE, Sql.time(now), name, SessionStore.PER_USER_MAX - 1)
-                .flatMap(_ -> Sql.run(pool, ADD, SessionStore.hash(secret), name, seal(token, secret), Sql.time(end)))
+                .flatMap(_ -> Sql.run(pool, ADD, ids.of(secret), name, seal(token, secret), Sql.time(end)))
                 .await()
                 .indefinitely();
         return new ConsoleSession(secret);
@@ -53,10 +55,7 @@ class TokenSessions {
 
     Optional<ConsoleSession.Token> token(String secret) {
         Instant now = clock.instant();
-        return Sql.list(pool, row -> row, FIND, SessionStore.hash(secret), Sql.time(now))
-                .await()
-                .indefinitely()
-                .stream()
+        return Sql.list(pool, row -> row, FIND, ids.of(secret), Sql.time(now)).await().indefinitely().stream()
                 .findFirst()
                 .map(row -> new ConsoleSession.Token(
                         unseal(row.getString(0), secret),
@@ -65,7 +64,7 @@ class TokenSessions {
     }
 
     void end(String secret) {
-        Sql.run(pool, REMOVE, SessionStore.hash(secret)).await().indefinitely();
+        Sql.run(pool, REMOVE, ids.of(secret)).await().indefinitely();
     }
 
     private static String seal(String token, String secret) {
@@ -90,7 +89,7 @@ class TokenSessions {
         }
     }
 
-    /// The prefix makes the key differ from the row's id, which is the hash of the secret alone.
+    /// The prefix makes the key differ from the row's id, which can be the hash of the secret alone.
     private static JsonWebEncryption encryption(String secret) {
         JsonWebEncryption encryption = new JsonWebEncryption();
         byte[] input = ("key " + secret).getBytes(StandardCharsets.UTF_8);

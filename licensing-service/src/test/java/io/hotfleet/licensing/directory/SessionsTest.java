@@ -9,14 +9,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hotfleet.licensing.MovableClock;
 import io.hotfleet.licensing.Rest;
 import io.hotfleet.licensing.directory.Attempts.Limit;
+import io.hotfleet.postgres.audit.AuditTrail;
 import io.hotfleet.postgres.audit.AuditedRequest;
 import io.hotfleet.rest.ProblemException;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
+import io.vertx.mutiny.sqlclient.Pool;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +36,15 @@ class SessionsTest {
 
     @Inject
     SessionStore store;
+
+    @Inject
+    Pool pool;
+
+    @Inject
+    AuditTrail trail;
+
+    @Inject
+    Clock clock;
 
     @AfterEach
     void resetClock() {
@@ -72,6 +85,25 @@ class SessionsTest {
         assertThat(store.find("hfs_1", start.plus(SessionStore.LIFETIME))).isPresent();
         assertThat(store.find("hfs_1", start.plus(SessionStore.LIFETIME).plusSeconds(1)))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "january"})
+    void aRestoreEndsTheSessionsOfItsBackup(String earlierRestore) {
+        SessionIds before = new SessionIds(() -> Optional.of(earlierRestore).filter(id -> !id.isEmpty()));
+        SessionIds after = new SessionIds(() -> Optional.of("february"));
+        Account ben = new Account("CN=ben", "S-1-5-21-8", "ben", 0, 0, 1, List.of("S-1-5-32-544"), false);
+        Instant now = clock.instant();
+        new SessionStore(pool, trail, before)
+                .add("hfs_ben", ben, new AuditedRequest(UUID.randomUUID(), now, "ben", "", ""));
+        String secret = new TokenSessions(pool, clock, before)
+                .begin("a.restored.signature", "ben")
+                .secret();
+
+        assertThat(new SessionStore(pool, trail, before).find("hfs_ben", now)).isPresent();
+        assertThat(new TokenSessions(pool, clock, before).token(secret)).isPresent();
+        assertThat(new SessionStore(pool, trail, after).find("hfs_ben", now)).isEmpty();
+        assertThat(new TokenSessions(pool, clock, after).token(secret)).isEmpty();
     }
 
     @Test
