@@ -53,7 +53,7 @@ final class SavedOptions {
             names = "--backup-every",
             paramLabel = "TIME",
             description =
-                    "write a backup at this interval, or never with off (default: 1d, once there is a real fleet)")
+                    "write a backup at this interval (15m or more), or never with off (default: 1d, once there is a real fleet)")
     private @Nullable String backupEvery;
 
     @Option(

@@ -83,7 +83,7 @@ final class StatusCommand implements Callable<Integer> {
                 switch (backup.schedule()) {
                     case ON ->
                         backup.newest() == null
-                                ? "none yet; by default, daily backups begin once there is a real fleet"
+                                ? "none in the backup folder; by default, daily backups begin once there is a real fleet"
                                 : "%s, %s".formatted(backup.newestAt(), backup.newest());
                     case OFF -> "turned off; hotfleet up --backup-every 1d turns them on";
                     case EXTERNAL_DATABASE -> "none; back up your own PostgreSQL with its tools";

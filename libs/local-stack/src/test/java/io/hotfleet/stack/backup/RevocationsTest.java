@@ -57,7 +57,8 @@ class RevocationsTest {
         assertThat(new Revocations(home).keepIn(backup.folder())).isFalse();
         new Revocations(backup).listValidTokens(messages::add);
 
-        assertThat(messages).hasSize(2).endsWith("  " + id + "  anna (admin)");
+        assertThat(messages).hasSize(3).contains("  " + id + "  anna (admin)");
+        assertThat(messages.getLast()).contains("signed later", "--rotate-key --retire-keys");
     }
 
     private static IssuedTokens tokens(Home of) {
