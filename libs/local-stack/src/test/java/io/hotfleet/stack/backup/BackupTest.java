@@ -174,7 +174,7 @@ class BackupTest {
     @Test
     void upgradeSavesTheDataOnceAndTheOlderVersionThenRefusesIt() throws Exception {
         Home home = home();
-        new Restore(home).from(BackupSource.of(backup), false, messages::add);
+        new Restore(home).from(BackupSource.of(backup), false, _ -> {});
         DataVersion next = new DataVersion("10.0.0");
 
         DataVersion.adopt(home, next, messages::add);
@@ -193,7 +193,7 @@ class BackupTest {
     void savedKeyEncryptsEveryBackupAndTheWholeFileIsVerifiedFirst() throws Exception {
         Home home = home();
         Restore restore = new Restore(home);
-        restore.from(BackupSource.of(backup), false, messages::add);
+        restore.from(BackupSource.of(backup), false, _ -> {});
         Gpg gpg = new Gpg(folder);
         Path key = gpg.generate("ops", "future-default", "default", "never", "");
         Optional<PrivateKeys> own = Optional.of(new PrivateKeys(gpg.exportPrivate("ops", ""), "unused"::toCharArray));
