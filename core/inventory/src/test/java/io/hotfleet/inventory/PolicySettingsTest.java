@@ -253,6 +253,7 @@ class PolicySettingsTest {
             case SettingType.Rings() ->
                 Map.of("[{name: r, share: 100%, soak: 1h}]", "[{name:r,sharePercent:100.0,soakMinutes:60}]");
             case SettingType.Placements() -> Map.of();
+            case SettingType.Applications() -> Map.of();
             case SettingType.Orders() -> Map.of("[{first: [a], then: [b*]}]", "[{first:[a],then:[b*]}]");
             case SettingType.Gate() ->
                 Map.of(

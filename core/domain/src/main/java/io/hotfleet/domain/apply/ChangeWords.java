@@ -66,7 +66,9 @@ public final class ChangeWords {
         }
         return switch (field) {
             case "window" -> Window.of(MaintenanceWindow.parse(text)).words();
+            case "application" -> Message.verbatim(text);
             case "ring",
+                    "needs",
                     "roles",
                     "machines",
                     "witnessHost",

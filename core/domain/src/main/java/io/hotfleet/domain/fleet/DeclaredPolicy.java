@@ -1,6 +1,8 @@
 package io.hotfleet.domain.fleet;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.application.ApplicationEntry;
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.cluster.PlacementLists;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @Schema(
         description =
-                "An absent setting keeps its live value, but returns to its default if the previous declaration set it. zone, installer, approvalRequired and tables change only when they are stated. schedules, ringWindows, extraWindows and freezes are merged by name, and placements by machine and kind.")
+                "An absent setting keeps its live value, but returns to its default if the previous declaration set it. zone, installer, approvalRequired and tables change only when they are stated. schedules, ringWindows, extraWindows and freezes are merged by name, placements by machine and kind, and applications by machine and field.")
 public record DeclaredPolicy(
         Policy.@Nullable OutOfBand outOfBand,
         Policy.@Nullable IfRestartNeeded ifRestartNeeded,
@@ -71,7 +73,10 @@ public record DeclaredPolicy(
         List<String> allowOutages,
 
         Policy.@Nullable WhenLate whenLate,
-        @Schema(maxItems = Policy.EXCLUDED_MAX) @Nullable List<String> acceptKnownIssues) {
+        @Schema(maxItems = Policy.EXCLUDED_MAX) @Nullable List<String> acceptKnownIssues,
+
+        @Schema(maxItems = ApplicationEntry.ENTRIES_MAX) @Nullable
+        List<ApplicationEntry> applications) {
 
     public static final DeclaredPolicy NONE = of(setting -> null);
 
@@ -115,7 +120,8 @@ public record DeclaredPolicy(
                 PolicySetting.PLACEMENTS.from(values),
                 PolicySetting.ALLOW_OUTAGES.from(values),
                 PolicySetting.WHEN_LATE.from(values),
-                PolicySetting.ACCEPT_KNOWN_ISSUES.from(values));
+                PolicySetting.ACCEPT_KNOWN_ISSUES.from(values),
+                PolicySetting.APPLICATIONS.from(values));
     }
 
     public boolean states(PolicySetting<?> setting) {
@@ -145,8 +151,7 @@ public record DeclaredPolicy(
 
     /// The settings that return to their defaults if the next declaration omits them.
     public DeclaredPolicy resettable() {
-        return of(setting ->
-                setting.outlivesItsLine() || setting == PolicySetting.PLACEMENTS ? null : setting.statedIn(this));
+        return of(setting -> setting.outlivesItsLine() || setting.belongsToMachines() ? null : setting.statedIn(this));
     }
 
     public Policy ofNewFleet() {
@@ -166,6 +171,12 @@ public record DeclaredPolicy(
                 merged(byRing(setting.setIn(live)), byRing(setting.statedIn(owned)), byRing(setting.statedIn(this)));
             case SettingType.Placements() ->
                 placements == null ? live.placements() : PlacementLists.merged(live.allPlacements(), placements);
+            case SettingType.Applications() ->
+                applications == null
+                        ? live.applications()
+                        : Applications.of(live.allApplications())
+                                .overlaid(Applications.of(applications))
+                                .stored();
             case SettingType.Freezes() -> mergedFreezes(live.freezes(), owned.freezes, freezes);
             default ->
                 decides(setting)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.Product;
+import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.cluster.ControllerDomains;
@@ -61,6 +62,7 @@ import org.jspecify.annotations.NullUnmarked;
 /// @param allowOutages the services that may stop for a host's restart that cannot avoid it; null for none
 /// @param whenLate null for CONTINUE
 /// @param acceptKnownIssues the KBs that are installed despite their known issues; null for none
+/// @param applications the application and the needs of each machine; null for none
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @NullUnmarked
 public record Policy(
@@ -96,7 +98,8 @@ public record Policy(
         @Schema(maxItems = PlacementLists.ENTRIES_MAX) List<Placement> placements,
         @Schema(maxItems = ALLOWED_OUTAGES_MAX) List<String> allowOutages,
         WhenLate whenLate,
-        @Schema(maxItems = EXCLUDED_MAX) List<String> acceptKnownIssues) {
+        @Schema(maxItems = EXCLUDED_MAX) List<String> acceptKnownIssues,
+        @Schema(maxItems = ApplicationEntry.ENTRIES_MAX) List<ApplicationEntry> applications) {
 
     public static final int SLOTS_MAX = 10_000;
     public static final int RINGS_MAX = 100;
@@ -423,6 +426,7 @@ public record Policy(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -471,7 +475,8 @@ public record Policy(
                 PolicySetting.PLACEMENTS.from(values),
                 PolicySetting.ALLOW_OUTAGES.from(values),
                 PolicySetting.WHEN_LATE.from(values),
-                PolicySetting.ACCEPT_KNOWN_ISSUES.from(values));
+                PolicySetting.ACCEPT_KNOWN_ISSUES.from(values),
+                PolicySetting.APPLICATIONS.from(values));
     }
 
     /// @param value null for the default
@@ -681,6 +686,10 @@ public record Policy(
 
     public List<Placement> allPlacements() {
         return placements == null ? List.of() : placements;
+    }
+
+    public List<ApplicationEntry> allApplications() {
+        return applications == null ? List.of() : applications;
     }
 
     /// The entry `domain-controllers` also covers the controllers of each domain.

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// A part of a policy that changes on its own: a setting, or one of its named schedules, windows or freezes.
 ///
 /// A machine's ring and place belong to that machine, so the rings are without their assigned machines here, and the
-/// placements have no entry.
+/// placements and applications have no entry.
 ///
 /// @param name null for a whole setting
 @NullMarked
@@ -21,7 +21,7 @@ public record PolicyEntry(
     /// The entries of a setting that has this value.
     public static Map<PolicyEntry, Object> of(PolicySetting<?> setting, @Nullable Object value) {
         Map<PolicyEntry, Object> entries = new LinkedHashMap<>();
-        if (value == null || setting == PolicySetting.PLACEMENTS) {
+        if (value == null || setting.belongsToMachines()) {
             return entries;
         }
         if (value instanceof Map<?, ?> byName) {

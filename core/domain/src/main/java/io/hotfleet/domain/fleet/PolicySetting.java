@@ -1,5 +1,6 @@
 package io.hotfleet.domain.fleet;
 
+import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.SettingType.Checks;
@@ -320,6 +321,14 @@ public final class PolicySetting<T> {
             .byDefault(List.of())
             .weakenedBy(Weakening.never());
 
+    /// The loss of a need is found by comparing the machines too.
+    public static final PolicySetting<List<ApplicationEntry>> APPLICATIONS = new PolicySetting<>(
+                    "applications", new SettingType.Applications(), Policy::applications, DeclaredPolicy::applications)
+            .labelled("Applications", "Anwendungen")
+            .described("The application of each machine, and the machines, clusters and groups that it needs.")
+            .byDefault(List.of())
+            .weakenedBy(Weakening.never());
+
     public static final PolicySetting<List<String>> ALLOW_OUTAGES = new PolicySetting<>(
                     "allowOutages", Texts.SERVICES, Policy::allowOutages, DeclaredPolicy::allowOutages)
             .labelled(
@@ -453,7 +462,12 @@ public final class PolicySetting<T> {
 
     /// Whether a fleet file states it under its [#key], and not on each ring or server.
     public boolean hasKeyInFiles() {
-        return !(type instanceof WindowsByRing || type instanceof SettingType.Placements);
+        return !(type instanceof WindowsByRing || belongsToMachines());
+    }
+
+    /// Whether its values are compared, merged and reset machine by machine.
+    public boolean belongsToMachines() {
+        return type instanceof SettingType.Placements || type instanceof SettingType.Applications;
     }
 
     /// Null if the policy leaves it at its default.

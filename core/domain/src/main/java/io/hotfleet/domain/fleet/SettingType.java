@@ -2,6 +2,7 @@ package io.hotfleet.domain.fleet;
 
 import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.Spelling;
+import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.windows.HostName;
@@ -149,6 +150,14 @@ public sealed interface SettingType<T> {
         @Override
         public void check(List<Placement> placements, BiConsumer<String, String> faults) {
             PlacementLists.fault(placements).ifPresent(detail -> faults.accept("", detail));
+        }
+    }
+
+    /// A fleet file states them on its servers and clusters.
+    record Applications() implements SettingType<List<ApplicationEntry>> {
+        @Override
+        public void check(List<ApplicationEntry> entries, BiConsumer<String, String> faults) {
+            ApplicationEntry.fault(entries).ifPresent(detail -> faults.accept("", detail));
         }
     }
 

@@ -39,6 +39,8 @@ public enum ChangeText implements MessageCode {
     FIELD_WITNESS("Witness", "Zeuge"),
     FIELD_RUNS_ON("Host", "Host"),
     FIELD_MIGRATES("Moves to another node", "Wechselt auf einen anderen Knoten"),
+    FIELD_APPLICATION("Application", "Anwendung"),
+    FIELD_NEEDS("Needs", "Benötigt"),
     FIELD_SITE("Site", "Standort"),
     FIELD_RACK("Rack", "Rack"),
     FIELD_FAILS_TOGETHER("Fails together with", "Fällt aus mit"),
@@ -99,6 +101,13 @@ public enum ChangeText implements MessageCode {
     LOSES_MEMBER("The group {0} loses {1}, and then has {2}", "Die Gruppe {0} verliert {1} und hat danach {2}"),
     LOSES_ALL_MEMBERS("The group {0} loses all its members: {1}", "Die Gruppe {0} verliert alle Mitglieder: {1}"),
     LOSES_MEMBERS_OF_MORE("These groups also lose a member: {0}", "Auch diese Gruppen verlieren ein Mitglied: {0}"),
+    LOSES_NEED(
+            "These no longer need {0}, so its restart ignores their holds and does not reconnect them: {1}",
+            "Diese benötigen {0} nicht mehr; ein Neustart dort beachtet ihre Sperren nicht und verbindet sie nicht neu: {1}"),
+    LOSES_NEEDED(
+            "{0} leaves the fleet, so Hotfleet no longer knows when these are interrupted: {1}",
+            "{0} verlässt die Flotte, sodass Hotfleet nicht mehr weiß, wann diese unterbrochen werden: {1}"),
+    LOSES_MORE_NEEDS("These also lose a need: {0}", "Auch diese verlieren eine Abhängigkeit: {0}"),
     LOSES_PLACE(
             "It is no longer known what these go down with ({0}): {1}",
             "Es ist nicht mehr bekannt, womit diese ausfallen ({0}): {1}"),

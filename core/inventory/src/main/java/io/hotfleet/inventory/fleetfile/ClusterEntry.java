@@ -34,7 +34,9 @@ final class ClusterEntry {
             "storageSpacesDirect",
             "dynamicQuorum",
             "availabilityGroups",
-            "ring");
+            "ring",
+            "application",
+            "needs");
     private static final List<String> ROLE_FIELDS = List.of("type", "count");
 
     private ClusterEntry() {}
@@ -52,6 +54,7 @@ final class ClusterEntry {
         if (availabilityGroups != null) {
             GroupEntry.availabilityGroups(availabilityGroups, name, inventory);
         }
+        MachineEntry.application(mapping, List.of(name), /* ofCluster= */ true, inventory);
         FactSheet facts = MachineEntry.facts(mapping);
         Value nodes = mapping.fields().get("nodes");
         List<String> withoutVote = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.fleetfile;
 
 import io.hotfleet.domain.Names;
+import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
@@ -13,6 +14,8 @@ import io.hotfleet.inventory.fact.FactNames;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.fact.SystemName;
+import io.hotfleet.inventory.merge.ApplicationRecord;
+import io.hotfleet.inventory.merge.GroupRecord;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.PlacementRecord;
 import io.hotfleet.inventory.merge.SizeLimit;
@@ -26,8 +29,9 @@ import java.util.regex.Pattern;
 final class MachineEntry {
     private static final List<String> DEFAULTS_FIELDS = fields("window", "hotpatching");
     private static final List<String> SERVER_FIELDS =
-            fields("name", "window", "ring", "runsOn", "migrates", "site", "rack");
-    private static final List<String> NODE_FIELDS = fields("name", "nodeWeight", "runsOn", "migrates", "site", "rack");
+            fields("name", "window", "ring", "runsOn", "migrates", "site", "rack", "application", "needs");
+    private static final List<String> NODE_FIELDS =
+            fields("name", "nodeWeight", "runsOn", "migrates", "site", "rack", "application", "needs");
 
     private MachineEntry() {}
 
@@ -74,6 +78,7 @@ final class MachineEntry {
         Value.Scalar ring = RingEntries.own(mapping);
         List<String> names = names(mapping);
         placements(mapping, names, inventory);
+        application(mapping, names, /* ofCluster= */ false, inventory);
         for (String name : names) {
             inventory.machine(name, facts, null, window, value.place().line());
             inventory.settings().ring(name, ring);
@@ -92,6 +97,7 @@ final class MachineEntry {
             names = names(mapping);
             facts = facts(mapping).over(groupFacts);
             placements(mapping, names, inventory);
+            application(mapping, names, /* ofCluster= */ false, inventory);
             Value weight = mapping.fields().get("nodeWeight");
             if (weight != null) {
                 inventory.statesVotes(cluster);
@@ -123,12 +129,27 @@ final class MachineEntry {
         for (Placement.Kind kind : List.of(Placement.Kind.SITE, Placement.Kind.RACK)) {
             Value name = mapping.fields().get(kind.field());
             if (name != null) {
-                inventory.placement(new PlacementRecord(kind, placeName(name), names, null, true, name.place()));
+                inventory.placement(new PlacementRecord(kind, label(name), names, null, true, name.place()));
             }
         }
     }
 
-    private static String placeName(Value value) {
+    static void application(Value.Mapping mapping, List<String> names, boolean ofCluster, InventoryFile inventory) {
+        Value application = mapping.fields().get(ApplicationEntry.APPLICATION);
+        if (application != null) {
+            inventory.application(
+                    new ApplicationRecord(names, ofCluster, label(application), null, application.place()));
+        }
+        Value needs = mapping.fields().get(ApplicationEntry.NEEDS);
+        if (needs != null) {
+            List<String> needed = GroupEntry.names(needs, ApplicationEntry.NEEDS_MAX).stream()
+                    .map(GroupRecord.Member::name)
+                    .toList();
+            inventory.application(new ApplicationRecord(names, ofCluster, null, needed, needs.place()));
+        }
+    }
+
+    private static String label(Value value) {
         return value instanceof Value.Scalar scalar && scalar.content() instanceof Number number
                 ? number.toString()
                 : value.asWritten(Names.SPELLING, Names.ACCEPTED);

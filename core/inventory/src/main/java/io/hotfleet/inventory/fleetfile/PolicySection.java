@@ -101,6 +101,7 @@ final class PolicySection {
             case SettingType.Rings() -> RingEntries.rings(value, inventory);
             case SettingType.Orders() -> RingEntries.order(value);
             case SettingType.Placements() -> throw new IllegalArgumentException("placements have no key in a file");
+            case SettingType.Applications() -> throw new IllegalArgumentException("applications have no key in a file");
             case SettingType.Gate() -> failureGate(value);
             case SettingType.Checks() -> HealthCheckEntries.read(value);
             case SettingType.Tables() -> TablesSection.read(value, inventory);

@@ -64,6 +64,7 @@ public final class InventoryFile {
     final List<EventRecord> events = new ArrayList<>();
     final List<FailureDomainRecord> failureDomains = new ArrayList<>();
     final List<PlacementRecord> placements = new ArrayList<>();
+    final List<ApplicationRecord> applications = new ArrayList<>();
     final Map<String, Diagnostic> leftOut = new LinkedHashMap<>();
 
     final Conflicts notes;
@@ -316,6 +317,10 @@ public final class InventoryFile {
 
     public void placement(PlacementRecord placement) {
         placements.add(placement);
+    }
+
+    public void application(ApplicationRecord stated) {
+        applications.add(stated);
     }
 
     public void failureDomain(FailureDomainRecord entry) {

@@ -57,9 +57,12 @@ final class MachineLookup {
 
     /// The end of a message that names the machine with the nearest spelling; empty if none is near.
     String suggestion(String name) {
-        return Value.suggestion(
-                name,
-                machines.values().stream().map(one -> one.displayName(names)).toList());
+        return Value.suggestion(name, names());
+    }
+
+    /// The fleet's names of all machines.
+    List<String> names() {
+        return machines.values().stream().map(one -> one.displayName(names)).toList();
     }
 
     private List<Mentions> mentions(String name) {

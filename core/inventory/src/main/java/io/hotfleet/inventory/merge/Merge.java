@@ -204,6 +204,9 @@ public final class Merge {
                 .map(GroupProposal::group)
                 .forEach(groupMerge::add);
         groups = groupMerge.toList();
+        ApplicationMerge applications = new ApplicationMerge(lookup, clusters, groups, live, conflicts);
+        policy =
+                policy.with(PolicySetting.APPLICATIONS, applications.read(files).stored());
         StatedServices services = new StatedServices(described, clusters, groups);
         services.unknown(Objects.requireNonNullElse(stated.allowOutages(), List.of()))
                 .forEach(conflicts::add);
@@ -217,6 +220,7 @@ public final class Merge {
         }
         if (findsLines) {
             clusterMerge.stated.lines().putAll(FleetFileLines.of(files, lookup, clusterMerge::name));
+            clusterMerge.stated.lines().putAll(applications.lines());
         }
         return rings.checked(new Fleet(
                 name(files),

@@ -39,6 +39,7 @@ final class PolicyText {
                     switch (setting.type()) {
                         case SettingType.WindowsByRing onEachRing -> null;
                         case SettingType.Placements onEachServer -> null;
+                        case SettingType.Applications onEachServer -> null;
                         case SettingType.Rings() when policy.hasDefaultRings() && !namesRings(policy) -> null;
                         case SettingType.Rings() ->
                             IntStream.range(0, policy.rings().size())

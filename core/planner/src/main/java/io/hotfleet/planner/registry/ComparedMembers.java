@@ -1,5 +1,7 @@
 package io.hotfleet.planner.registry;
 
+import io.hotfleet.domain.Names;
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MemberCount;
@@ -41,6 +43,8 @@ final class ComparedMembers {
     private final Map<String, String> liveRings;
     private final MachinePlaces statedPlaces;
     private final MachinePlaces livePlaces;
+    private final Applications statedApplications;
+    private final Applications liveApplications;
     private final Set<String> declaredMachines = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final List<ComparedValue> values = new ArrayList<>();
 
@@ -56,6 +60,8 @@ final class ComparedMembers {
         this.liveRings = live.assignedRings();
         this.statedPlaces = new MachinePlaces(declared.placements());
         this.livePlaces = new MachinePlaces(live.allPlacements());
+        this.statedApplications = declared.applications();
+        this.liveApplications = Applications.of(live.allApplications());
     }
 
     /// Call it once.
@@ -84,6 +90,7 @@ final class ComparedMembers {
         for (Placement.Kind kind : PLACES) {
             add(kind.field(), name, statedPlaces.of(kind, name), livePlaces.of(kind, liveName), Role.EDITABLE);
         }
+        addApplication(name, liveName);
         // The reader repeats the live value unless a file states another.
         boolean statesStaying = statedPlaces.stays(name) && declared.isLine(new ValueKey(ValueKey.MIGRATES, name));
         add(
@@ -116,6 +123,24 @@ final class ComparedMembers {
         add(ValueKey.UPDATE_SOURCE, name, source, machine == null ? null : machine.source(), Role.UNLISTED);
         if (machine == null) {
             agreeFrom(former == null ? first : firstOwn);
+        }
+    }
+
+    private void addApplication(String name, String liveName) {
+        String stated = statedApplications.applicationOf(name);
+        String present = liveApplications.applicationOf(liveName);
+        boolean isSame = stated != null && Names.same(stated, present);
+        add(ValueKey.APPLICATION, name, stated, isSame ? stated : present, Role.EDITABLE);
+        List<String> statedNeeds = declared.needsOf(name, statedApplications);
+        List<String> liveNeeds = liveApplications.needsOf(liveName);
+        Set<String> needs = statedNeeds == null ? null : new TreeSet<>(statedNeeds);
+        if (needs != null || !liveNeeds.isEmpty()) {
+            values.add(new ComparedValue(
+                    new ValueKey(ValueKey.NEEDS, name),
+                    needs,
+                    new TreeSet<>(liveNeeds),
+                    !liveNeeds.isEmpty(),
+                    Role.EDITABLE));
         }
     }
 

@@ -40,7 +40,8 @@ record DeclarationReview(
         LostProtections lost = new LostProtections(
                 before,
                 after,
-                holds.stream().map(hold -> successions.moved(hold).orElse(hold)).toList());
+                holds.stream().map(hold -> successions.moved(hold).orElse(hold)).toList(),
+                successions::present);
         List<Text> risks = before.roster().machines.isEmpty()
                 ? List.of()
                 : Stream.of(lost.all(), releasedBySuccessors(), newRings(), overwrittenEdits())

@@ -2,6 +2,8 @@ package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.application.ApplicationEntry;
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.cluster.PlacementChange;
 import io.hotfleet.domain.cluster.PlacementLists;
@@ -10,9 +12,11 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicyEntry;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.policy.FleetDefinition;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -33,7 +37,9 @@ record DeclaredDefinition(
 
     /// @param previous see [MemberStore#declared]
     FleetDefinition merged(DeclaredPolicy previous) {
-        Policy policy = withRings(settings(previous)).with(PolicySetting.PLACEMENTS, placements());
+        Policy policy = withRings(settings(previous))
+                .with(PolicySetting.PLACEMENTS, placements())
+                .with(PolicySetting.APPLICATIONS, applications());
         if (policy.coordinated() != live.policy().coordinated()) {
             throw new InvalidInput("/policy/coordination", "cannot change after the fleet was created");
         }
@@ -134,6 +140,30 @@ record DeclaredDefinition(
             return ring.assigning(earlier);
         }
         return members.isEmpty() && ring.assigned() == null ? ring : ring.assigning(members);
+    }
+
+    private @Nullable List<ApplicationEntry> applications() {
+        Applications present = Applications.of(live.policy().allApplications());
+        Applications stated = declared.applications();
+        if (present.isEmpty() && stated.isEmpty()) {
+            return live.policy().applications();
+        }
+        Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        List<ApplicationEntry> decided = new ArrayList<>();
+        for (FleetDeclaration.Machine machine : declared.machines()) {
+            String name = machine.spec().name();
+            String liveName = successions.liveName(name);
+            spellings.put(name, name);
+            String application = merge.winner(
+                    ValueKey.APPLICATION, name, stated.applicationOf(name), present.applicationOf(liveName));
+            List<String> needs =
+                    merge.winner(ValueKey.NEEDS, name, declared.needsOf(name, stated), present.needsOf(liveName));
+            decided.add(new ApplicationEntry(application, List.of(name), Objects.requireNonNullElse(needs, List.of())));
+        }
+        Applications merged = present.with(decided)
+                .needing(need -> spellings.getOrDefault(successions.present(need), need))
+                .retaining(leaves.negate(), leaves.negate());
+        return merged.entries().equals(present.entries()) ? live.policy().applications() : merged.stored();
     }
 
     private @Nullable List<Placement> placements() {

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Status;
@@ -59,6 +60,18 @@ public record FleetDeclaration(
     /// An empty list of roles counts only where a fleet file has written it.
     boolean statesRoles(MachineSpec machine) {
         return !machine.roles().isEmpty() || namesAsLine(new ValueKey(ValueKey.ROLES, machine.name()));
+    }
+
+    /// Null if the files omit them. An empty list counts only where a fleet file has written it.
+    @Nullable
+    List<String> needsOf(String machine, Applications stated) {
+        List<String> needs = stated.needsOf(machine);
+        return needs.isEmpty() && !namesAsLine(new ValueKey(ValueKey.NEEDS, machine)) ? null : needs;
+    }
+
+    /// It is built on each call.
+    Applications applications() {
+        return Applications.of(Objects.requireNonNullElse(policy.applications(), List.of()));
     }
 
     private boolean namesAsLine(ValueKey key) {

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.Change.Subject;
 import io.hotfleet.domain.apply.ChangeWords;
@@ -229,6 +230,30 @@ public final class FleetDifference {
             if (!whole.contains(moved.member())) {
                 compare(subject, moved.member(), moved.field(), moved.from(), moved.to());
             }
+        }
+        compareApplications();
+    }
+
+    private void compareApplications() {
+        Applications earlier = Applications.of(before.policy().allApplications());
+        Applications later = Applications.of(after.policy().allApplications());
+        Set<String> machines = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        machines.addAll(later.machines());
+        machines.addAll(earlier.machines());
+        machines.removeIf(whole::contains);
+        for (String name : machines) {
+            compare(
+                    Subject.MACHINE,
+                    name,
+                    ValueKey.APPLICATION,
+                    earlier.applicationOf(name),
+                    later.applicationOf(name));
+            compare(
+                    Subject.MACHINE,
+                    name,
+                    ValueKey.NEEDS,
+                    String.join(",", earlier.needsOf(name)),
+                    String.join(",", later.needsOf(name)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.registry;
 
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.PolicyDifference;
@@ -24,18 +25,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The protections that a change of the policy or the members removes, the machines that it takes out of a hold or a
 /// freeze, and the groups that it leaves unable to restart.
-public record LostProtections(FleetSettings before, FleetSettings after, List<FleetHold> holds) {
+///
+/// @param presentName of a machine that may have been renamed
+public record LostProtections(
+        FleetSettings before, FleetSettings after, List<FleetHold> holds, UnaryOperator<String> presentName) {
 
     /// That lose a member, and get a sentence each.
     private static final int GROUPS_MAX = 50;
+
+    public LostProtections(FleetSettings before, FleetSettings after, List<FleetHold> holds) {
+        this(before, after, holds, UnaryOperator.identity());
+    }
 
     public List<Message> all() {
         Stream<Message> settings = PolicySetting.ALL.stream()
@@ -64,11 +74,13 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
         return setting != PolicySetting.FREEZES || change.from() != null;
     }
 
-    /// The machines that leave the fleet, and with it a group or a hold.
+    /// The machines that leave the fleet, and with it a group, a hold or the needs of others.
     List<String> leavingMembers() {
-        return Stream.concat(
+        return Stream.of(
                         before.roster().groups.values().stream().flatMap(group -> group.machines().stream()),
-                        holds.stream().flatMap(hold -> Stream.ofNullable(hold.subject())))
+                        holds.stream().flatMap(hold -> Stream.ofNullable(hold.subject())),
+                        before.policy().allApplications().stream().flatMap(entry -> entry.needs().stream()))
+                .flatMap(names -> names)
                 .filter(this::leaves)
                 .distinct()
                 .limit(GROUPS_MAX)
@@ -124,6 +136,35 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                 .toList();
     }
 
+    private List<Message> lostNeeds() {
+        Applications earlier = before.topology().applications();
+        Applications later = after.topology().applications();
+        Map<String, List<String>> byNeed = new TreeMap<>();
+        for (String former : earlier.machines()) {
+            String machine = presentName.apply(former);
+            for (String need : earlier.needsOf(former)) {
+                boolean stays = later.needsOf(machine).stream().anyMatch(presentName.apply(need)::equalsIgnoreCase);
+                if (!stays && after.topology().find(machine).isPresent()) {
+                    byNeed.computeIfAbsent(need, absent -> new ArrayList<>()).add(machine);
+                }
+            }
+        }
+        List<Message> lost = new ArrayList<>();
+        Set<String> others = new TreeSet<>();
+        byNeed.forEach((need, machines) -> {
+            if (lost.size() < GROUPS_MAX) {
+                lost.add((leaves(need) ? ChangeText.LOSES_NEEDED : ChangeText.LOSES_NEED)
+                        .of(need, ChangeWords.names(machines)));
+            } else {
+                others.addAll(machines);
+            }
+        });
+        if (!others.isEmpty()) {
+            lost.add(ChangeText.LOSES_MORE_NEEDS.of(ChangeWords.names(List.copyOf(others))));
+        }
+        return lost;
+    }
+
     private static List<String> groupsWithoutSpare(FleetSettings fleet) {
         return fleet.topology().dependencies().serviceMap().services().stream()
                 .filter(service -> service.isLimited() && service.spare() == 0)
@@ -148,6 +189,7 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                         .toList());
         lost.addAll(lostMembers());
         lost.addAll(lostPlaces());
+        lost.addAll(lostNeeds());
         add.accept(ChangeText.LOSES_PEERS, nodesAndClaimants(machine -> losesPeers(machine) && !staysApart(machine)));
         add.accept(ChangeText.LOSES_CLUSTER, nodesAndClaimants(this::staysApart));
         add.accept(

@@ -38,6 +38,9 @@ public final class PolicyChange {
             requireNoConflict(in.model().topology().assignment(before, policy), "/order");
         }
         requireHeldRings(in, before.policy(), policy, "/rings");
+        if (!before.policy().allApplications().equals(policy.allApplications())) {
+            ApplicationChange.requireValid(before.policy(), policy, in.members().roster(), Set.of(), "/applications");
+        }
         NewFreezes.limitExceptions(in, before.policy(), policy);
         boolean rescheduled = !before.policy().allSchedules().equals(policy.allSchedules())
                 || !Objects.equals(before.policy().zone(), policy.zone());

@@ -100,6 +100,11 @@ public final class Reconciliation {
         members.compare(nodes, start.minute());
 
         this.afterwards = new ResultingFleet(plan, anticipated(nodes), nodes, declared, start.model());
+        Policy earlier = start.model().topology() == Topology.NONE
+                ? Policy.DEFAULT
+                : start.definition().policy();
+        ApplicationChange.requireValid(
+                earlier, policy(), afterwards.roster(), declared.retired(), "/policy/applications");
         this.rings = afterwards.rings(PilotMoves.of(plan.definition().policy(), start.holds(), start.minute()));
         members.windowsKept.addAll(afterwards.withRingWindow(rings));
         this.difference =

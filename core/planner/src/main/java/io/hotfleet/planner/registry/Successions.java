@@ -17,14 +17,17 @@ import java.util.stream.Stream;
 
 /// The machines of a declaration that take the place of others, as after a server was renamed.
 ///
-/// A successor joins the groups of the former machine, and takes its holds over. If it is new, it also begins with that
-/// machine's ring, window and places, so that an edit of them stays as it would have under the former name.
+/// A successor joins the groups of the former machine, and takes over its holds and the needs for it. If it is new, it
+/// also begins with that machine's ring, window, places, application and needs, so that an edit of them stays as it
+/// would have under the former name.
 final class Successions {
 
     private static final List<String> INHERITED_FIELDS = List.of(
             ValueKey.RING,
             ValueKey.WINDOW,
             ValueKey.MIGRATES,
+            ValueKey.APPLICATION,
+            ValueKey.NEEDS,
             Placement.Kind.RUNS_ON.field(),
             Placement.Kind.SITE.field(),
             Placement.Kind.RACK.field());
@@ -73,6 +76,11 @@ final class Successions {
     /// The name under which the live fleet has a declared machine's ring, window and places.
     String liveName(String machine) {
         return predecessorOf.isEmpty() ? machine : predecessorOf.getOrDefault(machine, machine);
+    }
+
+    /// A machine's successor, or the same name if it has none.
+    String present(String machine) {
+        return successorOf.getOrDefault(machine, machine);
     }
 
     /// The successors of those machines that have one.

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.registry;
 
+import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.cluster.GroupLimits;
 import io.hotfleet.domain.fleet.PolicyEntry;
 import java.util.Set;
@@ -18,6 +19,8 @@ public record ValueKey(String field, String owner) {
     static final String ROLES = "roles";
     static final String UPDATE_SOURCE = "updateSource";
     static final String CLUSTER = "cluster";
+    static final String APPLICATION = ApplicationEntry.APPLICATION;
+    static final String NEEDS = ApplicationEntry.NEEDS;
     static final String MIGRATES = "migrates";
     static final String WITNESS = "witness";
     static final String WITNESS_HOST = "witnessHost";
@@ -34,7 +37,7 @@ public record ValueKey(String field, String owner) {
 
     public static final String ID_SYNTAX = ALL
             + "|(policy|machine|ring|window|roles|cluster|runsOn|site|rack|failsTogether|witness|witnessHost"
-            + "|storageSpacesDirect|dynamicQuorum|machines|limits|maxUnavailable|minAvailable|proposed):\\P{C}{1,255}";
+            + "|application|needs|storageSpacesDirect|dynamicQuorum|machines|limits|maxUnavailable|minAvailable|proposed):\\P{C}{1,255}";
 
     static ValueKey of(PolicyEntry entry) {
         return new ValueKey(POLICY, entry.key());

@@ -6,9 +6,11 @@ import io.hotfleet.planner.machine.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -88,6 +90,15 @@ public final class Roster {
         Map<String, RegisteredCluster> clusterOf = new HashMap<>();
         clusters.values().forEach(cluster -> cluster.nodes().forEach(node -> clusterOf.put(node, cluster)));
         return clusterOf;
+    }
+
+    /// The names that a machine's needs may have: of machines, listed nodes, clusters and groups. It is a copy.
+    public Set<String> neededNames() {
+        Set<String> names = new LinkedHashSet<>(machines.keySet());
+        clusters.values().forEach(cluster -> names.addAll(cluster.nodes()));
+        names.addAll(clusters.keySet());
+        groups.values().forEach(group -> names.add(group.name()));
+        return names;
     }
 
     public void describeTo(TopologyBuilder builder) {

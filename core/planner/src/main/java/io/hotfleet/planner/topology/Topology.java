@@ -1,6 +1,7 @@
 package io.hotfleet.planner.topology;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
@@ -254,6 +255,11 @@ public final class Topology {
 
     public Dependencies dependencies() {
         return dependencies;
+    }
+
+    /// The declared applications and needs, without the names that the fleet does not have.
+    public Applications applications() {
+        return source.builder().applications();
     }
 
     /// By machine, the claims that no operator has recorded or dismissed.

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.topology;
 
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.ExtraWindows;
@@ -55,6 +56,7 @@ public final class TopologyBuilder {
     private final ClaimResolver claims;
     private final VmMatcher vms;
     private List<Order> orders = List.of();
+    private Applications applications = Applications.NONE;
     private int reports;
 
     private record Order(List<Dependencies.Place> first, List<Dependencies.Place> then) {}
@@ -85,6 +87,7 @@ public final class TopologyBuilder {
         groups.addAll(built.groups);
         domains.putAll(built.domains);
         orders = built.orders;
+        applications = built.applications;
     }
 
     /// @param product of the machine; its clustered roles come with its cluster
@@ -247,11 +250,26 @@ public final class TopologyBuilder {
     public Topology build(int revision, Policy policy, long seed) {
         Map<Integer, Integer> kept = keptRings;
         keptRings = Map.of();
+        applications = registered(Applications.of(policy.allApplications()));
         return build(
                 revision,
                 new Source(this, policy, seed),
                 machines -> divided(
                         machines, undivided(machines), policy, seed, unit -> kept.getOrDefault(unit, RingUnit.NEW)));
+    }
+
+    private Applications registered(Applications declared) {
+        if (declared.isEmpty()) {
+            return declared;
+        }
+        Set<String> services = new HashSet<>();
+        groups.forEach(group -> services.add(group.name()));
+        clusters.forEach(cluster -> services.add(cluster.name()));
+        return declared.retaining(this::has, need -> has(need) || services.contains(need));
+    }
+
+    Applications applications() {
+        return applications;
     }
 
     /// What a topology was built from.

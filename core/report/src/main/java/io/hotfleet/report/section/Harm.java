@@ -86,6 +86,8 @@ enum Harm {
                     COLUMN_NOT_FOLLOWED,
                     HOST_MISSPELT,
                     HOST_CYCLE,
+                    NEED_UNKNOWN,
+                    NEED_CYCLE,
                     HOST_NODE_UNKNOWN,
                     REMARKS_NOT_FOLLOWED,
                     NODE_NOT_UP,

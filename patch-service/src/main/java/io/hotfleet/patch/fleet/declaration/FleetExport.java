@@ -1,5 +1,7 @@
 package io.hotfleet.patch.fleet.declaration;
 
+import io.hotfleet.domain.application.ApplicationEntry;
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Fact;
@@ -17,7 +19,7 @@ import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.planner.topology.StatedCluster;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +36,11 @@ final class FleetExport {
     private final String name;
     private final Roster roster;
     private final PlacementText placements;
+    private final Applications applications;
     private final Map<String, Facts> machines = new LinkedHashMap<>();
     private final Map<String, Object> defaults = new LinkedHashMap<>();
+    /// The machines, clusters and groups of the file. It would be refused if it needed any other.
+    private final Set<String> named = new HashSet<>();
 
     /// @param facts of licensing-service, by machine
     FleetExport(FleetTransaction in, Map<String, Facts> facts) {
@@ -47,6 +52,7 @@ final class FleetExport {
         name = in.name();
         placements = new PlacementText(placed);
         roster = in.members().roster();
+        applications = in.model().topology().applications();
         Map<Integer, Node> nodes = in.members()
                 .nodes(roster.machines.values().stream()
                         .map(RegisteredMachine::number)
@@ -88,12 +94,12 @@ final class FleetExport {
                 "A live fleet does not store the assumptions softRestart, storageResync and otherRestartsPerYear.");
         Set<String> listed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         Set<String> withWitness = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        List<Map<String, Object>> clusters = new ArrayList<>();
+        Map<RegisteredCluster, List<String>> clusters = new LinkedHashMap<>();
         for (RegisteredCluster cluster : roster.clusters.values()) {
             List<String> nodes =
                     cluster.nodes().stream().filter(machines::containsKey).toList();
             if (nodes.size() > 1) {
-                clusters.add(cluster(cluster, nodes));
+                clusters.put(cluster, nodes);
                 listed.addAll(nodes);
                 if (!Set.of("none", StatedCluster.UNKNOWN_WITNESS).contains(cluster.witness())) {
                     withWitness.add(cluster.name());
@@ -112,14 +118,22 @@ final class FleetExport {
         text.section("fleet", name);
         text.policy(definition.policy());
         text.assumptions(definition.assumptions());
-        text.groups(roster.groups.values().stream()
+        List<MachineGroup> groups = roster.groups.values().stream()
                 .map(group -> group.withMachines(
                         group.machines().stream().filter(listed::contains).toList()))
                 .filter(MachineGroup::hasEnoughMachines)
-                .toList());
+                .toList();
+        named.addAll(listed);
+        groups.forEach(group -> named.add(group.name()));
+        clusters.keySet().forEach(cluster -> named.add(cluster.name()));
+        text.groups(groups);
         text.section("failsTogether", placements.failsTogether(listed, withWitness));
         text.section("defaults", defaults);
-        text.section("clusters", clusters);
+        text.section(
+                "clusters",
+                clusters.entrySet().stream()
+                        .map(one -> cluster(one.getKey(), one.getValue()))
+                        .toList());
         text.servers(servers.stream()
                 .map(server -> machine(server.name(), server.window()))
                 .toList());
@@ -153,6 +167,13 @@ final class FleetExport {
     private Map<String, Object> machine(String machine, @Nullable String window) {
         Map<String, Object> fields = FleetText.fields("name", machine, "window", window(window));
         fields.putAll(placements.fieldsOf(machine));
+        List<String> needs =
+                applications.needsOf(machine).stream().filter(named::contains).toList();
+        fields.putAll(FleetText.fields(
+                ApplicationEntry.APPLICATION,
+                applications.applicationOf(machine),
+                ApplicationEntry.NEEDS,
+                needs.isEmpty() ? null : needs));
         fields.putAll(stated(Objects.requireNonNull(machines.get(machine))));
         fields.entrySet().removeAll(defaults.entrySet());
         return fields;

@@ -1,5 +1,7 @@
 package io.hotfleet.patch.fleet.edit;
 
+import io.hotfleet.domain.Names;
+import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.body.WindowBody;
@@ -68,6 +70,10 @@ class ChoreResource {
             @Nullable ClaimDecision placements,
             @Nullable String host,
             @Nullable String runsOn,
+            @Nullable String application,
+
+            @Schema(maxItems = ApplicationEntry.NEEDS_MAX) @Nullable
+            List<String> needs,
 
             @Schema(description = "With `skipReason`: whether later rings may open without the machines") @Nullable
             Boolean letRingsContinue)
@@ -81,11 +87,20 @@ class ChoreResource {
                 faults.add("/machines", "must name 1 to %,d machines".formatted(MACHINES_MAX));
             }
             boolean records = claims == ClaimDecision.RECORD;
-            if (Stream.of(ring, records ? null : window, skipReason, claims, placements, runsOn)
+            if (Stream.of(
+                                    ring,
+                                    records ? null : window,
+                                    skipReason,
+                                    claims,
+                                    placements,
+                                    runsOn,
+                                    application == null ? needs : application)
                             .filter(Objects::nonNull)
                             .count()
                     != 1) {
-                faults.add("", "must have exactly one of ring, window, skipReason, claims, placements and runsOn");
+                faults.add(
+                        "",
+                        "must have exactly one of ring, window, skipReason, claims, placements, runsOn, and application or needs or both");
             }
             if (witness != null && !(records && witness.matches("none|disk|file-share|cloud"))) {
                 faults.add(
@@ -97,6 +112,16 @@ class ChoreResource {
             }
             if (runsOn != null && !HostName.isValid(runsOn)) {
                 faults.add("/runsOn", "must be " + HostName.ACCEPTED);
+            }
+            if (application != null && !application.isEmpty() && !Names.isValid(application)) {
+                faults.add("/application", "must be " + Names.ACCEPTED + ", or empty for none");
+            }
+            if (needs != null
+                    && (needs.size() > ApplicationEntry.NEEDS_MAX
+                            || !needs.stream().allMatch(name -> name != null && HostName.isValid(name)))) {
+                faults.add(
+                        "/needs",
+                        "must name at most %d machines, clusters or groups".formatted(ApplicationEntry.NEEDS_MAX));
             }
             if (skipReason != null && !skipReason.matches("\\P{C}{1," + Holds.REASON_CHARACTERS_MAX + "}")) {
                 faults.add(
@@ -121,7 +146,7 @@ class ChoreResource {
     @Path("machine-edits")
     @Operation(
             summary =
-                    "Change the ring, the window or the host of up to 1,000 machines, skip their next window, or decide about what they report",
+                    "Change the ring, the window, the host, the application or the needs of up to 1,000 machines, skip their next window, or decide about what they report",
             description =
                     "All machines change, or none. A node's ring or window changes for its whole cluster. `skipReason` holds each machine until the end of its open or next window, in real time.")
     @APIResponse(responseCode = "204", description = "The machines were changed")

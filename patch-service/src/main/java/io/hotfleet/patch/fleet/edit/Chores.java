@@ -14,6 +14,7 @@ import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.registry.ApplicationChange;
 import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.registry.PolicyChange;
@@ -84,6 +85,8 @@ record Chores(FleetTransaction in, FleetPlan plan) {
             new ReportedGuests(in).dismiss(members(edit.machines()), host(edit));
         } else if (edit.runsOn() != null) {
             new RecordedMove(in).record(List.copyOf(units(edit.machines()).keySet()), edit.runsOn());
+        } else if (edit.application() != null || edit.needs() != null) {
+            ApplicationChange.apply(in, units(edit.machines()).keySet(), edit.application(), edit.needs());
         } else if (edit.ring() != null) {
             moveToRing(edit.machines(), edit.ring());
         } else if (edit.window() != null) {

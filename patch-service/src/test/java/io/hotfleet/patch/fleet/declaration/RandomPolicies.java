@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet.declaration;
 
+import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Freeze;
@@ -60,6 +61,14 @@ record RandomPolicies(SplittableRandom random) {
                                 List.of("sql-2"),
                                 List.of(),
                                 List.of()));
+            case SettingType.Applications() ->
+                List.of(
+                        new ApplicationEntry(
+                                any("Köln 1", "007", "no", " "),
+                                List.of("007", "web-1"),
+                                any(List.of(), List.of("sql"), List.of("dc-1", "sql-1"), List.of("gone"))),
+                        new ApplicationEntry(
+                                any(null, "a, b"), List.of("sql-2"), any(List.of("dc-1"), List.of("007"))));
             case SettingType.Orders() -> some(() -> new Policy.Order(List.of(machine()), List.of(machine())));
             case SettingType.Gate() ->
                 any(
