@@ -185,6 +185,19 @@ use_oasdiff() {
   fi
 }
 
+use_vcenter_simulator() {
+  local name sources=testing/vcenter-simulator
+  [ -z "${HOTFLEET_TEST_VCENTER:-}" ] || return 0
+  if has go; then
+    name=vcenter-$(cat "$sources"/{go.mod,main.go} | cksum | cut -d ' ' -f 1)
+    cached "$name" env CGO_ENABLED=0 GOGC=400 \
+      go build -C "$sources" '-gcflags=all=-N -l -dwarf=false' -ldflags=-w -o "$cache/$name/vcenter-simulator"
+    export HOTFLEET_TEST_VCENTER=$cache/$name/vcenter-simulator
+  else
+    omit 'the snapshots in vCenter: install Go, or set HOTFLEET_TEST_VCENTER'
+  fi
+}
+
 install_patroni() { # folder, arguments of micromamba
   micromamba create -q -y -p "$1" -c conda-forge "${@:2}" pip && "$1/bin/pip" install -q -r "$PATRONI_REQUIREMENTS"
 }

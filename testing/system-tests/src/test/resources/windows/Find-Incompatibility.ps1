@@ -7,7 +7,7 @@ $portable = @{
     'Add-Type' = 'AssemblyName'; 'Convert-Path' = 'LiteralPath'; 'ConvertFrom-Json' = ''
     'ConvertTo-Json' = 'InputObject Depth Compress'; 'Export-ModuleMember' = 'Function'; 'ForEach-Object' = ''
     'Get-ChildItem' = 'LiteralPath File'; 'Get-Command' = ''; 'Get-Date' = ''; 'Get-Random' = 'Minimum Maximum'
-    'Import-Module' = 'Force'; 'Invoke-RestMethod' = 'Method Uri Headers ContentType Body'; 'Join-Path' = ''
+    'Import-Csv' = 'LiteralPath'; 'Import-Module' = 'Force'; 'Invoke-RestMethod' = 'Method Uri Headers ContentType Body'; 'Join-Path' = ''
     'Measure-Object' = 'Property Sum'; 'Move-Item' = 'LiteralPath Destination Force'; 'New-TimeSpan' = 'Hours Minutes Seconds'
     'Out-Host' = ''; 'Out-String' = ''; 'Remove-Item' = 'LiteralPath Recurse Force'; 'Select-Object' = 'First Last Skip'
     'Set-StrictMode' = 'Version'; 'Sort-Object' = 'Descending Unique'; 'Split-Path' = ''; 'Start-Sleep' = 'Seconds Milliseconds'
@@ -31,6 +31,7 @@ Environment::Is64BitProcess Parser::ParseFile string::new Task::WaitAny uri::Une
 Expression::Call Expression::Constant Expression::Lambda Expression::Parameter Expression::Property ::AndAlso ::Block ::Call ::Constant ::Decrement ::Equal ::OrElse
 byte[]::new Console::Error Directory::GetFiles Path::Combine Path::GetExtension Path::GetFileNameWithoutExtension regex::Unescape
 hashtable::new long::MaxValue Math::Ceiling Math::Round Oid::new regex::Matches StringCollection::new TcpClient::new X509Certificate2::new X509Chain::new
+powershell::Create SecurityElement::Escape WaitHandle::WaitAny WildcardPattern::Escape
 '@
 $seam = 'Windows.ps1', 'Cluster.ps1', 'Sql.ps1', 'InventorySource.ps1', 'SelfTestWindows.ps1', 'onboarding.ps1',
     'Facts.ps1', 'GuestSource.ps1', 'ObservationSource.ps1', 'SelfTestHotpatch.ps1', 'Deployment.ps1'

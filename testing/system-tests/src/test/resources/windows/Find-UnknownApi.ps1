@@ -18,11 +18,12 @@ foreach ($row in Import-Csv "$Lists/netfx-members.tsv" -Delimiter "`t") {
 $servers = 'server-2016', 'server-2019', 'server-2022', 'server-2025'
 # Get-ChildItem and Set-Content get the last two from the file system provider.
 $common = 'ErrorAction', 'ErrorVariable', 'WarningAction', 'File', 'Encoding'
-# Methods of Windows Update's COM objects and of PowerShell's own types, which the lists do not cover.
+# Methods of Windows Update's COM objects, of PowerShell's own types and of System.Xml, which the lists do not cover.
 $otherMethods = -split @'
 AcceptEula CreateUpdateDownloader CreateUpdateInstaller CreateUpdateSearcher Download Download2 EvaluateExtendedDynamicProperty
 ExtendedStaticProperty GetTotalHistoryCount GetUpdateResult Install QueryHistory Search
 GetCommand GetNetworkCredential GetSteppablePipeline GetUnresolvedProviderPathFromPSPath ShouldContinue ShouldProcess
+AddParameters BeginInvoke BeginStop SetLocation SetVariable GetAttribute
 '@
 
 $trees = Get-ChildItem $Path -Recurse -Include *.ps1, *.psm1 | ForEach-Object { [Parser]::ParseFile($_.FullName, [ref] $null, [ref] $null) }
@@ -42,7 +43,7 @@ function Find-InCommand([CommandAst] $Call) {
 
 function Find-InType([Ast] $Use) {
     $type = $Use.TypeName.GetReflectionType()
-    if ($type.IsArray -or $type.Namespace -like 'System.Management.Automation*' -or $Use.TypeName.Name -eq 'ordered') { return }
+    if ($type.IsArray -or $type.Namespace -match '^System\.(Management\.Automation|Xml$)' -or $Use.TypeName.Name -eq 'ordered') { return }
     $name = $type.FullName ?? "System.$($Use.TypeName.Name)"
     for ($owner = $Use; $owner -and $owner -isnot [FunctionDefinitionAst]) { $owner = $owner.Parent }
     $rows = $types[$name] | Where-Object { $owner -or $_.since -eq '4.6.2' }
