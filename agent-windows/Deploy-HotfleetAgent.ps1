@@ -50,7 +50,9 @@ param(
     [ValidateRange(1, 3600)] [int] $PreTimeoutSeconds,
     [string] $PostScript,
     [ValidateRange(1, 3600)] [int] $PostTimeoutSeconds,
-    [switch] $ScriptsForHotpatches
+    [switch] $ScriptsForHotpatches,
+    [string] $ReconnectScript,
+    [ValidateRange(1, 600)] [int] $ReconnectTimeoutSeconds
 )
 
 begin {

@@ -47,6 +47,12 @@
     The same limit for the post-script. The default is 600.
 .PARAMETER ScriptsForHotpatches
     Also runs both scripts around updates without a restart. -ScriptsForHotpatches:$false ends this.
+.PARAMETER ReconnectScript
+    A .ps1 file that makes this machine's application work again after a server that it needs has restarted, for example
+    by restarting a service. It is installed and judged like the health script. It can run at any time of day, and again
+    after a crash.
+.PARAMETER ReconnectTimeoutSeconds
+    The time after which the reconnect script is ended and counts as failed. The default is 300.
 .PARAMETER Proxy
     The proxy for both services, as http://host:port. Without it, the installer keeps the stored proxy, or stores this
     session's HTTPS_PROXY and NO_PROXY. An empty string removes the stored proxy.
@@ -75,7 +81,9 @@ param(
     [ValidateRange(1, 3600)] [int] $PreTimeoutSeconds,
     [string] $PostScript,
     [ValidateRange(1, 3600)] [int] $PostTimeoutSeconds,
-    [switch] $ScriptsForHotpatches
+    [switch] $ScriptsForHotpatches,
+    [string] $ReconnectScript,
+    [ValidateRange(1, 600)] [int] $ReconnectTimeoutSeconds
 )
 
 $ErrorActionPreference = 'Stop'

@@ -11,14 +11,23 @@ function Format-Work($Work) {
     "command $($Work.command), $($Work.action.ToLowerInvariant()) $kbs $restart a restart"
 }
 
+# The command from $Feed, if the agent may begin it. A machine that keeps its slot until its checks pass takes only
+# RECONNECT, which may be their cure.
+function Select-Command([bool] $KeepsSlot, [scriptblock] $Feed) {
+    if ((Get-Setting).reportOnly) { return }
+    if (-not $KeepsSlot) { return & $Feed }
+    if (Test-CanReconnect) { & $Feed | Where-Object { $_.action -eq 'RECONNECT' } }
+}
+
 # What a run would do.
 function Get-HotfleetPlan {
     $state = Read-State
     if ($state.cau) { return 'Wait for Cluster-Aware Updating' }
     if ($state.work) { return "Continue $(Format-Work $state.work), at step $($state.work.step)" }
-    if ($state.keepsSlot) { return 'Release the slot if the health checks pass' }
-    $command = if (-not (Get-Setting).reportOnly) { Get-OpenCommand }
+    $command = Select-Command ([bool] $state.keepsSlot) { Get-OpenCommand }
+    if (-not $command -and $state.keepsSlot) { return 'Release the slot if the health checks pass' }
     if (-not $command -or @($state.outbox | Where-Object { $_.fields.command }).Count) { return 'Send a heartbeat and reports' }
+    if ($command.action -eq 'RECONNECT') { return "Carry out command $($command.id): run the reconnect script and the policy's checks" }
     "Request the slot and carry out $(Format-Work (New-Work $command))"
 }
 
@@ -33,18 +42,20 @@ function Invoke-NextCommand($State, [string] $Restore) {
     # A command stays in the feed until its report is in; it must not be taken for a new one.
     Send-Outbox $State
     Sync-PresentState $State $Restore
-    $command = if (-not (Get-Setting).reportOnly -and -not $isWaiting) { Get-NextCommand }
-    if ($command -and $command.id -notin $State.outbox.fields.command) {
-        Remove-Document 'overdue'
-        Write-Document 'last-command' @{ fleet = (Get-Setting).fleet; id = $command.id }
-        $State.work = New-Work $command
-        Reset-Offer
-        Write-AgentLog INFO "Received $(Format-Work $State.work)"
-        Invoke-Optional "Running the policy's checks" { Invoke-CheckBeforeUpdate $State.work }
-        Invoke-Work $State
-    } elseif (Test-SurveyDue $State) {
-        Invoke-Survey $State
+    $command = Select-Command $isWaiting { Get-NextCommand }
+    Clear-WithdrawnReconnect $State $command
+    if (-not $command -or $command.id -in $State.outbox.fields.command) {
+        if (Test-SurveyDue $State) { Invoke-Survey $State }
+        return
     }
+    Remove-Document 'overdue'
+    Write-Document 'last-command' @{ fleet = (Get-Setting).fleet; id = $command.id }
+    if ($command.action -eq 'RECONNECT') { return Invoke-Reconnect $State $command }
+    $State.work = New-Work $command
+    Reset-Offer
+    Write-AgentLog INFO "Received $(Format-Work $State.work)"
+    Invoke-Optional "Running the policy's checks" { Invoke-CheckBeforeUpdate $State.work }
+    Invoke-Work $State
 }
 
 # A node gets its roles back, and the post-script runs, whether or not the services answer.

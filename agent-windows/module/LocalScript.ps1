@@ -6,6 +6,7 @@ $LocalScripts = [ordered] @{
     HealthScript = @{ Name = 'health script'; File = 'health.ps1'; Setting = 'healthScriptSeconds'; TimeoutOption = 'HealthTimeoutSeconds'; Seconds = 120 }
     PreScript = @{ Name = 'pre-script'; File = 'pre.ps1'; Setting = 'preScriptSeconds'; TimeoutOption = 'PreTimeoutSeconds'; Seconds = 600 }
     PostScript = @{ Name = 'post-script'; File = 'post.ps1'; Setting = 'postScriptSeconds'; TimeoutOption = 'PostTimeoutSeconds'; Seconds = 600 }
+    ReconnectScript = @{ Name = 'reconnect script'; File = 'reconnect.ps1'; Setting = 'reconnectScriptSeconds'; TimeoutOption = 'ReconnectTimeoutSeconds'; Seconds = 300 }
 }
 
 # Why an installed script cannot start; nothing if it can, or is not installed.

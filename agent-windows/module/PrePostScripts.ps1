@@ -134,8 +134,7 @@ function Sync-PostScript([pscustomobject] $Work) {
     if ($pending.problem -and -not $mayRun) { return }
     $pending.overrideMs = $overrideMs
     if ($Work.hasScripts -and $Work.outcome) { $pending.outcome = $ScriptOutcomes[$Work.outcome] }
-    $orphanId = "$($pending.process)".Split('-')[0]
-    if ($orphanId -and (Get-ProcessMark $orphanId) -eq $pending.process) { Stop-ProcessTree $orphanId }
+    Stop-OrphanedScript $pending.process
     $problem = if ($mayRun) { Invoke-WorkScript PostScript $pending } else { "the post-script was interrupted $PostScriptRunsMax times" }
     if ($problem) { Write-AgentLog ERROR "After the work, $problem" }
     if ($problem -and -not $isDismissed) {

@@ -29,6 +29,12 @@ function Start-LocalScript([string] $Path, [hashtable] $Variables, [string] $Hos
     $process
 }
 
+# A script outlives an agent that crashes. $Mark is from Get-ProcessMark, or empty.
+function Stop-OrphanedScript([string] $Mark) {
+    $id = $Mark.Split('-')[0]
+    if ($id -and (Get-ProcessMark $id) -eq $Mark) { Stop-ProcessTree $id }
+}
+
 # Returns the beginning of standard output, and the end of standard error up to the verdict; $null after the timeout.
 # The rest is read and dropped, so that a full pipe does not block the script.
 function Read-ProcessOutput([Diagnostics.Process] $Process, [int] $TimeoutSeconds) {

@@ -213,9 +213,10 @@ function Get-TaskResult {
 function Test-LocalScript([pscustomobject] $Settings) {
     foreach ($option in $LocalScripts.Keys | Where-Object { $Settings.($LocalScripts[$_].Setting) }) {
         $kind = $LocalScripts[$option]
+        $effect = if ($option -eq 'ReconnectScript') { 'The application would not be reconnected' } else { 'An update would wait' }
         Invoke-SelfCheck "Your $($kind.Name)" "Correct the script, and run the installer again with -$option." {
             $problem = Get-StartProblem $option
-            if ($problem) { return New-Failure "An update would wait, because $problem" }
+            if ($problem) { return New-Failure "$effect, because $problem" }
             $problem = Get-EncodingProblem (Join-Path $StateFolder $kind.File)
             if ($problem) { New-Warning "It $problem" } else { New-Pass 'PowerShell can start it. It was not run.' }
         }

@@ -1,7 +1,8 @@
 # Installing, enrolling, uninstalling.
 
 $InstallerOptions = 'OnboardingScript', 'PatchUrl', 'ReportOnly', 'NoObservations', 'AllowHttp', 'HealthScript', 'HealthTimeoutSeconds',
-    'Proxy', 'ProxyCredential', 'NoProxy', 'RestartWarningMinutes', 'PreScript', 'PreTimeoutSeconds', 'PostScript', 'PostTimeoutSeconds', 'ScriptsForHotpatches'
+    'Proxy', 'ProxyCredential', 'NoProxy', 'RestartWarningMinutes', 'PreScript', 'PreTimeoutSeconds', 'PostScript', 'PostTimeoutSeconds', 'ScriptsForHotpatches',
+    'ReconnectScript', 'ReconnectTimeoutSeconds'
 $SettingOfOption = @{ ReportOnly = 'reportOnly'; NoObservations = 'noObservations'; RestartWarningMinutes = 'warningMinutes'; ScriptsForHotpatches = 'scriptsForHotpatches' }
 # Windows Installer's codes. Configuration Manager retries after 1618.
 $ExitRetry = 1618

@@ -49,6 +49,7 @@ function New-State {
         seq        = 0       # of the last report that was given a number
         outbox     = @()     # reports that are not acknowledged yet
         work       = $null   # the command under way
+        reconnect  = $null   # the command RECONNECT under way
         cau        = $null   # the update by Cluster-Aware Updating under way
         commanded  = $null   # the last update that a command installed, and when
         vbs        = $null   # as last reported

@@ -44,6 +44,7 @@ function Update-SelfTest {
 
 function Send-AgentStatus([string] $Restore) {
     $status = [ordered] @{ version = $AgentVersion; mode = Get-AgentMode; observes = -not (Get-Setting).noObservations }
+    if (Test-CanReconnect) { $status.reconnectScript = $true }
     $selfTest = (Read-OptionalDocument 'self-test').result
     if ($selfTest) { $status.selfTest = $selfTest }
     $json = ConvertTo-Json -InputObject $status -Depth 4 -Compress

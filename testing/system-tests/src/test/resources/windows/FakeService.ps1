@@ -48,6 +48,9 @@ function Invoke-Service([string] $Method, [uri] $Url, [string] $Json) {
         '*/node-tokens' { @{ expiresInSeconds = 900 } }
         '*/heartbeats' { $service.heartbeatMs = $Fake.nowMs; @{ received = 1 } }
         '*/condition' { $service.condition = $Json; @{ acceptedRoles = $service.accepted } }
+        '*/checks' { @{ checks = $service.checks } }
+        '*/signals' { $service.signals += @($Json); @{} }
+        'PUT */agent' { $service.status = $Json; @{} }
         '*/guests' { $service.guests += @($Json); return @{ Status = $service.guestStatus ?? 204; Detail = 'no list was stored' } }
         '*/quorum' { $service.quorums += @($Json); return @{ Status = 204 } }
         '*/reports' { Receive-FakeReport (ConvertFrom-Json $Json)[0] }

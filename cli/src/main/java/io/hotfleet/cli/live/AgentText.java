@@ -64,11 +64,12 @@ final class AgentText {
         }
         Terminal.field(
                 "Agent",
-                "%s, mode %s%s"
+                "%s, mode %s%s%s"
                         .formatted(
                                 agent.version(),
                                 Terminal.word(agent.mode()),
-                                agent.observes() ? "" : ", no health signals"));
+                                agent.observes() ? "" : ", no health signals",
+                                agent.reconnectScript() ? ", with a reconnect script" : ""));
         Terminal.field("Self-test", selfTest(agent.selfTest()));
         if (agent.selfTest() != null) {
             agent.selfTest().failures().forEach(one -> Terminal.field("", one.check() + ": " + one.detail()));

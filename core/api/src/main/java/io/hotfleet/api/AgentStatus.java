@@ -7,11 +7,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param mode `PATCH` or `REPORT_ONLY`
 /// @param observes whether it sends health signals
+/// @param reconnectScript whether it has a script that reconnects its application
 /// @param selfTest null until it has run
 public record AgentStatus(
         String version,
         String mode,
         boolean observes,
+        boolean reconnectScript,
         @Nullable SelfTest selfTest) {
 
     public record SelfTest(

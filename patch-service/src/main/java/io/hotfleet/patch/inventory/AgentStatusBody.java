@@ -18,6 +18,7 @@ record AgentStatusBody(
 
         @NotNull @Pattern(regexp = "PATCH|REPORT_ONLY") String mode,
         @Nullable Boolean observes,
+        @Nullable Boolean reconnectScript,
         @Valid @Nullable SelfTestBody selfTest) {
 
     private static final int FAILURES_MAX = 40;
@@ -40,6 +41,7 @@ record AgentStatusBody(
                 version,
                 mode,
                 Boolean.TRUE.equals(observes),
+                Boolean.TRUE.equals(reconnectScript),
                 selfTest == null
                         ? null
                         : new AgentStatus.SelfTest(
