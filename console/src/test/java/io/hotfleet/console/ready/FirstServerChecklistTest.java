@@ -68,7 +68,8 @@ class FirstServerChecklistTest {
 
     private static FirstServerChecklist enrolled(String mode, SelfTest selfTest, ReportedUpdate... attempts) {
         MachineRow server = JSON.convertValue(
-                Map.of("contact", "ONLINE", "agent", new AgentStatus("1.0.0", mode, true, false, selfTest)), MachineRow.class);
+                Map.of("contact", "ONLINE", "agent", new AgentStatus("1.0.0", mode, true, false, selfTest)),
+                MachineRow.class);
         return new FirstServerChecklist(server, false, true, false, List.of(attempts));
     }
 

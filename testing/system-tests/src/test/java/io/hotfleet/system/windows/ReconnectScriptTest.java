@@ -64,7 +64,8 @@ class ReconnectScriptTest {
 
     @Test
     void aFailingCheckIsNoSignalAgainstTheMachinesUpdate() throws IOException {
-        assertThat(shown(ALL_SCRIPTS + "$Fake.isDead = $true; Order; Run 6 3; $Fake.service.outcome; $Fake.service.signals"))
+        assertThat(shown(ALL_SCRIPTS
+                        + "$Fake.isDead = $true; Order; Run 6 3; $Fake.service.outcome; $Fake.service.signals"))
                 .containsExactly("NOT_RECONNECTED");
     }
 

@@ -123,7 +123,7 @@ class VCenterSnapshotTest {
                 .startsWith("error: No VM in vCenter has the hardware ID");
     }
 
-    /// The first run leaves its task behind, as a killed one does. Both are in one script, so the task is still running.
+    /// The first run leaves its task behind, as a killed one does. The second follows while that task runs.
     @ParameterizedTest
     @CsvSource({"before, 1", "afterwards, 0"})
     void aTaskThatIsStillRunningIsAwaited(String phase, int snapshots) throws IOException {
