@@ -24,6 +24,7 @@ public record TableView(SetupProposal proposal, List<SheetView> sheets, List<Que
             "state",
             "environment",
             "application",
+            "needs",
             "neverTogether");
 
     /// @param id of its field

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /// A directed graph of names in any case, which finds its cycles: the strongly connected components, by Kosaraju's
-/// algorithm. It does not recurse, because a chain can be thousands of servers long.
+/// algorithm. It also finds its longest chains. It does not recurse, because a chain can be thousands of servers long.
 @NullMarked
 public final class NameGraph {
     private final Map<String, String> spellings = new HashMap<>();
@@ -23,12 +23,20 @@ public final class NameGraph {
     /// By name, the first name of its component.
     private final Map<String, String> components = new HashMap<>();
 
+    private final Map<String, Integer> depths = new HashMap<>();
+    private final Set<String> levels = new HashSet<>();
+
     private record Visit(String name, Iterator<String> next) {}
 
     public void link(String from, String to) {
         spellings.putIfAbsent(key(from), from);
         forward.computeIfAbsent(key(from), unused -> new ArrayList<>()).add(key(to));
         backward.computeIfAbsent(key(to), unused -> new ArrayList<>()).add(key(from));
+    }
+
+    /// Makes the links from this name count in [#depth].
+    public void countLevel(String name) {
+        levels.add(key(name));
     }
 
     /// Call it after the last link.
@@ -40,6 +48,19 @@ public final class NameGraph {
         for (String root : finished.reversed()) {
             reach(root, backward, seen).forEach(name -> components.put(name, root));
         }
+        for (String name : finished) {
+            int below = forward.getOrDefault(name, List.of()).stream()
+                    .filter(next -> !shareCycle(name, next))
+                    .mapToInt(this::depth)
+                    .max()
+                    .orElse(0);
+            depths.put(name, levels.contains(name) ? below + 1 : below);
+        }
+    }
+
+    /// The most levels on a way from this name that leaves every cycle at once, including its own.
+    public int depth(String name) {
+        return depths.getOrDefault(key(name), 0);
     }
 
     /// Whether a link between the two is part of a cycle.

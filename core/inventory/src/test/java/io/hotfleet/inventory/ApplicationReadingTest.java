@@ -61,6 +61,18 @@ class ApplicationReadingTest {
     }
 
     @Test
+    void chainHasAtMostSixteenTiers() {
+        assertThat(Sources.read(chain(16)).policy().allApplications()).hasSize(15);
+        assertThatThrownBy(() -> Sources.read(chain(17))).hasMessageContaining("puts s17 on a chain of more than 16");
+    }
+
+    private static String chain(int tiers) {
+        return IntStream.rangeClosed(2, tiers)
+                .mapToObj(i -> "  - {name: s%d, needs: s%d}".formatted(i, i - 1))
+                .collect(Collectors.joining("\n", "servers:\n  - s1\n", ""));
+    }
+
+    @Test
     void longCycleIsShortened() {
         String yaml = IntStream.range(0, 5_000)
                 .mapToObj(i -> "  - {name: s%d, needs: s%d}".formatted(i, (i + 1) % 5_000))

@@ -54,7 +54,7 @@ public record ApplicationEntry(
                 }
             }
         }
-        return new NeedCycles(Applications.of(entries), Map.of(), Map.of()).first((machine, need) -> true);
+        return new NeedChains(Applications.of(entries), Map.of(), Map.of()).firstError((machine, need) -> true);
     }
 
     private boolean isWellFormed() {

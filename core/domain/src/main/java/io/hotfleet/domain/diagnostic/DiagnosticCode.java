@@ -511,7 +511,7 @@ public enum DiagnosticCode {
             "A guest that does not migrate is protected only if its host is a node, and not the cluster {cluster}: {machines}"),
     NEED_UNKNOWN(
             WARNING, "{name} is no machine, cluster or group of the fleet, so it is ignored as a need of {machines}"),
-    NEED_CYCLE(WARNING, "Needs that form a cycle are ignored for {machines}"),
+    NEED_CYCLE(WARNING, "Needs that form a cycle, or a chain of more than {tiers} tiers, are ignored for {machines}"),
     OUTAGE_SERVICE_UNKNOWN(WARNING, "allowOutages names {name}, which is no service of these files, such as {nearest}"),
     COLUMN_NOT_FOLLOWED(WARNING, "{reason}: {machines}"),
     REMARKS_NOT_FOLLOWED(

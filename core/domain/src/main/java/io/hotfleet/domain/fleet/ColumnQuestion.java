@@ -87,7 +87,10 @@ public record ColumnQuestion(
         ColumnText text =
                 switch (topic) {
                     case WINDOW -> yes.isEmpty() ? ColumnText.ASK_UNREADABLE_WINDOW : ColumnText.ASK_WINDOW;
-                    case ORDER -> ColumnText.ASK_ORDER;
+                    case ORDER ->
+                        yes.contains(ColumnUse.NEEDS.of(headings.getFirst()))
+                                ? ColumnText.ASK_NEEDS
+                                : ColumnText.ASK_ORDER;
                     case STATE -> aboutStates();
                     case CLUSTER -> ColumnText.ASK_CLUSTER;
                     case PARTNERS ->

@@ -13,6 +13,8 @@ public enum ColumnUse {
     /// The servers that are not in service are left out.
     STATE("state"),
     ORDER("order"),
+    /// The servers, clusters and groups that the row's server needs.
+    NEEDS("needs"),
     /// Servers with the same cell are kept apart, and so is a server from those that its cell names.
     NEVER_TOGETHER("neverTogether"),
     /// Free text, in which the names of clusters and of partners count.
@@ -34,7 +36,7 @@ public enum ColumnUse {
     IGNORE("ignore"),
     /// Tells test servers from production. Without patch groups, the set-up makes the rings from it.
     ENVIRONMENT("environment"),
-    /// Servers with the same application and role are proposed as a group.
+    /// The server's application. Servers with the same application and role are also proposed as a group.
     APPLICATION("application"),
     /// Servers that share one load, of which several can restart at a time.
     POOL("pool"),

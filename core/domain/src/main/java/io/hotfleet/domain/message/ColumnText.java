@@ -14,6 +14,9 @@ public enum ColumnText implements MessageCode {
     ASK_ORDER(
             "Is the column {0} the order of restarts ({1})? It would apply among servers with the same ring and window, and a failed server would delay those after it.",
             "Ist die Spalte {0} die Reihenfolge der Neustarts ({1})? Sie würde unter Servern mit demselben Ring und Wartungsfenster gelten, und ein fehlgeschlagener Server würde die folgenden verzögern."),
+    ASK_NEEDS(
+            "Does the column {0} say which server needs which ({1})? A restart would then respect the holds of the servers that it interrupts, and reconnect them afterwards. Otherwise, it is only the order of restarts within a ring and window.",
+            "Gibt die Spalte {0} an, welcher Server welchen benötigt ({1})? Ein Neustart würde dann die Sperren der Server beachten, die er unterbricht, und sie danach neu verbinden. Andernfalls ist sie nur die Reihenfolge der Neustarts innerhalb eines Rings und Wartungsfensters."),
     ASK_STATE(
             "Does the column {0} say which servers are in service, so that the others are left out? These states are not known to mean in service: {1}.",
             "Sagt die Spalte {0}, welche Server in Betrieb sind, sodass die übrigen ausgelassen werden? Diese Zustände gelten nicht als in Betrieb: {1}."),

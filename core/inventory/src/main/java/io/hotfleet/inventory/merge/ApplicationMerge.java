@@ -1,11 +1,13 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.Names;
 import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.application.Applications;
-import io.hotfleet.domain.application.NeedCycles;
+import io.hotfleet.domain.application.NeedChains;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.document.Location;
@@ -56,7 +58,7 @@ final class ApplicationMerge {
 
     /// Call it once.
     ///
-    /// @throws FleetInvalid if a fleet file needs an unknown name, or makes a machine need itself
+    /// @throws FleetInvalid if a fleet file needs an unknown name, or has a faulty chain of needs
     Applications read(List<InventoryFile> files) {
         files.stream().filter(file -> !file.isFleetFile()).forEach(this::read);
         files.stream().filter(InventoryFile::isFleetFile).forEach(this::read);
@@ -65,8 +67,8 @@ final class ApplicationMerge {
             members.keySet()
                     .removeIf(name ->
                             nodes.containsKey(name) || !lookup.find(name).isEmpty());
-            refuseCyclesOfFleetFiles();
-            ignoreCyclesOfTables();
+            refuseFaultyChainsOfFleetFiles();
+            ignoreFaultyChainsOfTables();
         }
         return stated(/* withTables= */ true);
     }
@@ -87,6 +89,12 @@ final class ApplicationMerge {
     }
 
     private void read(InventoryFile file) {
+        file.columns.labels(ColumnUse.APPLICATION).forEach((row, application) -> {
+            List<String> machines = lookup.find(row);
+            if (machines.size() == 1 && Names.isValid(application)) {
+                applicationOf.put(machines.getFirst(), application);
+            }
+        });
         for (ApplicationRecord stated : file.applications) {
             List<String> machines = stated.machines().stream()
                     .map(name -> stated.ofCluster() ? nodes.getOrDefault(name, List.of()) : lookup.find(name))
@@ -160,26 +168,29 @@ final class ApplicationMerge {
                 .formatted(name, suggestion.isEmpty() ? "; add it under servers, or pass its export" : suggestion);
     }
 
-    private void refuseCyclesOfFleetFiles() {
-        NeedCycles cycles = new NeedCycles(stated(/* withTables= */ false), nodes, members);
+    private void refuseFaultyChainsOfFleetFiles() {
+        NeedChains chains = new NeedChains(stated(/* withTables= */ false), nodes, members);
         needsOf.forEach((machine, needs) -> {
             for (String need : needs.names()) {
-                if (needs.ofFleetFile() && cycles.contain(machine, need)) {
-                    throw needs.place().invalid(cycles.error(machine, need));
+                if (needs.ofFleetFile() && chains.isFaulty(machine, need)) {
+                    throw needs.place().invalid(chains.error(machine, need));
                 }
             }
         });
     }
 
-    private void ignoreCyclesOfTables() {
-        NeedCycles cycles = new NeedCycles(live.overlaid(stated(/* withTables= */ true)), nodes, members);
+    private void ignoreFaultyChainsOfTables() {
+        NeedChains chains = new NeedChains(live.overlaid(stated(/* withTables= */ true)), nodes, members);
+        List<String> ignored = new ArrayList<>();
         needsOf.forEach((machine, needs) -> {
-            if (!needs.ofFleetFile() && needs.names().removeIf(need -> cycles.contain(machine, need))) {
-                conflicts.add(Diagnostic.of(DiagnosticCode.NEED_CYCLE)
-                        .about(machine)
-                        .in(needs.place().file()));
+            if (!needs.ofFleetFile() && needs.names().removeIf(need -> chains.isFaulty(machine, need))) {
+                ignored.add(machine);
             }
         });
+        if (!ignored.isEmpty()) {
+            conflicts.add(Diagnostic.of(DiagnosticCode.NEED_CYCLE, NeedChains.TIERS_MAX)
+                    .about(ignored));
+        }
     }
 
     private Applications stated(boolean withTables) {

@@ -368,7 +368,12 @@ public final class ColumnChoices implements GridFile.Hints {
     /// Whether the heading must not be read by its usual meaning.
     boolean overrides(String heading) {
         return ignores(heading)
-                || Stream.of(ColumnUse.STATE, ColumnUse.ORDER, ColumnUse.NEVER_TOGETHER, ColumnUse.RUNS_ON)
+                || Stream.of(
+                                ColumnUse.STATE,
+                                ColumnUse.ORDER,
+                                ColumnUse.NEEDS,
+                                ColumnUse.NEVER_TOGETHER,
+                                ColumnUse.RUNS_ON)
                         .anyMatch(use -> has(use, heading));
     }
 

@@ -17,6 +17,7 @@ import io.hotfleet.inventory.mapping.Mapping;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.QuorumRecord;
 import io.hotfleet.inventory.read.GroupWindow;
+import io.hotfleet.inventory.read.NeedCells;
 import io.hotfleet.inventory.read.PartnerCells;
 import io.hotfleet.inventory.read.PartnerCells.Partners;
 import io.hotfleet.inventory.read.PlacementColumn;
@@ -274,6 +275,7 @@ public final class ColumnReview implements RowObserver {
         return SystemColumns.question(column, layout)
                 .filter(unused -> !ofExport)
                 .or(() -> state)
+                .or(() -> OrderColumns.aboutNeeds(column, () -> new NeedCells(inventory, partners)))
                 .or(() -> noOrder ? Optional.empty() : OrderColumns.question(column, partners, relations.order()));
     }
 

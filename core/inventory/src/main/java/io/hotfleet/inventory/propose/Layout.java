@@ -476,7 +476,7 @@ public final class Layout {
                             .filter(use -> use != ColumnUse.IGNORE)
                             .isPresent()
                     || choices.description(header.get(i)).isPresent()
-                    || (choices.selection().isOfSetup() && choices.hasApplications(header.get(i)))
+                    || choices.hasApplications(header.get(i))
                     || choices.selection().keepsCellsUnder(header.get(i));
             if (!read.contains(i) && !header.get(i).isEmpty() && !used) {
                 String key = keys.get(i);

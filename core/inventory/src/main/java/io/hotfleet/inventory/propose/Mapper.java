@@ -226,6 +226,10 @@ final class Mapper {
     }
 
     private void mapOrders(NamedRows rows, Supplier<Stream<String>> otherMachines) {
+        IntStream.range(0, header.size())
+                .filter(index -> has(index, ColumnUse.NEEDS))
+                .filter(index -> OrderColumns.isReversed(new ColumnCells(index, header.get(index), false, false)))
+                .forEach(index -> note(index, Notation.REVERSED));
         List<ColumnCells> orders = IntStream.range(0, header.size())
                 .filter(index -> has(index, ColumnUse.ORDER))
                 .mapToObj(index -> new ColumnCells(index, header.get(index), false, true))

@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.read.GroupWindow;
+import io.hotfleet.inventory.read.NeedCells;
 import io.hotfleet.inventory.read.OrderCells;
 import io.hotfleet.inventory.read.PartnerCells;
 import io.hotfleet.inventory.read.RestartOrder;
@@ -11,9 +12,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// Finds the columns that may give an order of restarts, as numbers or as the servers to wait for.
+/// Finds the columns that may give an order of restarts, as numbers or as the servers to wait for, or the servers that
+/// a row needs.
 final class OrderColumns {
     /// Small numbers that count or identify something.
     static final Pattern OF_QUANTITIES = HeadingWords.beginning(
@@ -32,7 +35,34 @@ final class OrderColumns {
     private static final Pattern REVERSED =
             Pattern.compile("(?<!not |nicht )\\b(before|vor)$|depend[ae]nts|depend[ae]nt (?!on|upon)|abhängige| by$");
 
+    /// Those of [#OF_DEPENDENCIES] that speak of a need, and not only of a sequence.
+    private static final Pattern OF_NEEDS =
+            HeadingWords.beginning("depend abh(ä|ae)ngig needs$ requires$ (needed|required).by$ prerequi");
+
     private OrderColumns() {}
+
+    /// The other answer is the order. The topic is the same, so that a stored question about the column keeps its key.
+    static Optional<ColumnQuestion> aboutNeeds(ColumnCells column, Supplier<NeedCells> cells) {
+        if (!column.isHeaded(OF_NEEDS) || column.isHeaded(HeadingWords.OF_OTHER_WORK)) {
+            return Optional.empty();
+        }
+        NeedCells needs = cells.get();
+        boolean reversed = isReversed(column);
+        String example = ColumnCells.listed(
+                column.values().stream()
+                        .flatMap(cell -> needs.knownIn(cell).stream().flatMap(named -> column.machines(cell).stream()
+                                .map(own -> reversed ? named + " → " + own : own + " → " + named))),
+                "; ");
+        return example.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ColumnQuestion(
+                        Topic.ORDER,
+                        List.of(column.heading()),
+                        example,
+                        List.of(ColumnUse.NEEDS.of(column.heading())),
+                        List.of(ColumnUse.ORDER.of(column.heading())),
+                        ColumnQuestion.Proposal.YES));
+    }
 
     static Optional<ColumnQuestion> question(ColumnCells column, PartnerCells names, RestartOrder order) {
         if (!column.isHeaded(OF_DEPENDENCIES)

@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the columns that relate a server to others, or leave it out: partners, orders, witnesses, hosts, domains,
-/// services and states. Most of them can name any row, so they are followed after the last one.
+/// Reads the columns that relate a server to others, or leave it out: partners, orders, needs, witnesses, hosts,
+/// domains, services and states. Most of them can name any row, so they are followed after the last one.
 public final class Relations {
     private static final List<ColumnUse> OF_PARTNERS =
             List.of(ColumnUse.NEVER_TOGETHER, ColumnUse.CLUSTER_NOTES, ColumnUse.PARTNER_NOTES);
@@ -54,7 +54,7 @@ public final class Relations {
         this.placements = PlacementColumn.in(mapping);
         this.domains = DomainColumn.in(mapping);
         this.hasOrder = mapping.index(ColumnUse.ORDER) >= 0;
-        Stream.concat(OF_PARTNERS.stream(), Stream.of(ColumnUse.ORDER, ColumnUse.WITNESS))
+        Stream.concat(OF_PARTNERS.stream(), Stream.of(ColumnUse.ORDER, ColumnUse.NEEDS, ColumnUse.WITNESS))
                 .flatMap(use -> mapping.indexes(new Use(use)).stream())
                 .forEach(index -> columns.put(index, new DistinctCells(index, mapping.heading(index), true)));
     }
@@ -100,6 +100,8 @@ public final class Relations {
         domains.ifPresent(column -> used.addAll(column.usedColumns()));
         columns(OF_PARTNERS).forEach(this::keepApart);
         order.follow(columns(List.of(ColumnUse.ORDER)));
+        columns(List.of(ColumnUse.NEEDS)).forEach(column -> new NeedCells(inventory, partners)
+                .read(column, mapping.is(column.index(), Notation.REVERSED)));
         columns(List.of(ColumnUse.WITNESS)).forEach(column -> WitnessCells.read(column, inventory));
     }
 

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// A column such as "Wait for" names servers in place of numbers. Each server then waits only for those.
 public final class RestartOrder {
 
-    private static final Pattern LIST = Pattern.compile("[,;+&/\\n]| [au]nd ");
+    static final Pattern LIST = Pattern.compile("[,;+&/\\n]| [au]nd ");
 
     public record Wait(String first, String then) {}
 

@@ -4,7 +4,7 @@ import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.Spelling;
 import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.application.Applications;
-import io.hotfleet.domain.application.NeedCycles;
+import io.hotfleet.domain.application.NeedChains;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.policy.FleetDefinition;
@@ -56,7 +56,8 @@ public final class ApplicationChange {
 
     /// @param roster the members after the change
     /// @param retired further machines that may be named
-    /// @throws InvalidInput if a new value has an unknown name, or a new need is part of a cycle
+    /// @throws InvalidInput if a new value has an unknown name, a new need is part of a cycle, or a chain is too
+    // long
     static void requireValid(Policy before, Policy after, Roster roster, Set<String> retired, String where) {
         if (before.allApplications().equals(after.allApplications())) {
             return;
@@ -81,8 +82,8 @@ public final class ApplicationChange {
         roster.groups.forEach((name, group) -> members.put(name, group.machines()));
         nodes.keySet().removeIf(roster.machines::containsKey);
         members.keySet().removeIf(name -> roster.machines.containsKey(name) || nodes.containsKey(name));
-        new NeedCycles(later, nodes, members)
-                .first((machine, need) -> !earlier.needsOf(machine).contains(need))
+        new NeedChains(later, nodes, members)
+                .firstError((machine, need) -> !earlier.needsOf(machine).contains(need))
                 .ifPresent(error -> {
                     throw new InvalidInput(where, error);
                 });
