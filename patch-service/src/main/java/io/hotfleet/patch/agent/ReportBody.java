@@ -128,12 +128,17 @@ record ReportBody(
                 faults,
                 outcome != null,
                 "/outcome",
-                "must be one of INSTALLED, RESTARTED, FAILED, OFFLINE, ONLINE, PROGRESS, DEFERRED");
+                "must be one of INSTALLED, RESTARTED, FAILED, OFFLINE, ONLINE, PROGRESS, DEFERRED, RECONNECTED, NOT_RECONNECTED");
         need(
                 faults,
                 outcome != Outcome.DEFERRED || command != null,
                 "/command",
                 "is required when the outcome is DEFERRED");
+        need(
+                faults,
+                outcome == null || !outcome.answersReconnect() || command != null,
+                "/command",
+                "is required for the result of a RECONNECT command");
         need(
                 faults,
                 command == null || outcome != Outcome.ONLINE && outcome != Outcome.OFFLINE,

@@ -20,6 +20,7 @@ public final class MessageCodes {
             HealthText.values(),
             HoldText.values(),
             InputText.values(),
+            InterruptionText.values(),
             WindowText.values(),
             MonthText.values(),
             OutageText.values(),

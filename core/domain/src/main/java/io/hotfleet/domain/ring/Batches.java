@@ -11,12 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// Divides each ring's units of one product into batches.
 ///
 /// A batch waits for the one before it, so batches follow the maintenance windows. If every batch had a machine of
-/// every window, each would take a week, or a month.
+/// every window, each would take a week, or a month. Within one ring and window, no server is in an earlier batch than
+/// one that it needs.
 final class Batches {
     /// Greater than any batch's number.
     private static final int RING_STRIDE = 1_000;
@@ -31,13 +34,31 @@ final class Batches {
     private record Group(int ring, String product) {}
 
     /// @param shuffled all units, in an order that depends only on their names and the seed
-    static int[] of(List<RingUnit> units, List<Integer> shuffled, int[] rings, UnitOrder order, Policy policy) {
+    static int[] of(
+            List<RingUnit> units,
+            List<Integer> shuffled,
+            int[] rings,
+            UnitOrder order,
+            UnitNeeds needs,
+            Policy policy) {
         int[] batches = new int[rings.length];
         if (policy.rings().stream().allMatch(ring -> ring.batchPercent() == null)) {
             return batches;
         }
+        WindowOpenings openings = new WindowOpenings();
+        List<MaintenanceWindow> ofRings = policy.windowsOfRings();
+        long[] opens = IntStream.range(0, rings.length)
+                .mapToObj(unit -> Optional.ofNullable(units.get(unit).window()).orElse(ofRings.get(rings[unit])))
+                .mapToLong(openings::of)
+                .toArray();
+        Predicate<UnitNeeds.Edge> isInOneNight = edge ->
+                rings[edge.needed()] == rings[edge.dependent()] && opens[edge.needed()] == opens[edge.dependent()];
+        Consumer<int[]> inOrder = turns -> {
+            needs.push(turns, 1, isInOneNight);
+            order.push(turns, 1);
+        };
         Map<Group, List<Integer>> groups = new HashMap<>();
-        for (int unit : inTurn(units, shuffled, rings, order, policy.windowsOfRings())) {
+        for (int unit : inTurn(shuffled, rings, opens, inOrder)) {
             String product =
                     Collections.min(units.get(unit).servers(), BY_PRODUCT).product();
             groups.computeIfAbsent(new Group(rings[unit], product), absent -> new ArrayList<>())
@@ -50,6 +71,7 @@ final class Batches {
             groups.forEach(
                     (group, members) -> fill(batches, members, policy.rings().get(group.ring())));
             filled = batches.clone();
+            needs.push(batches, 0, isInOneNight);
             order.push(batches, 0);
         }
         Arrays.setAll(batches, unit -> batches[unit] % RING_STRIDE);
@@ -68,17 +90,8 @@ final class Batches {
         }
     }
 
-    private static List<Integer> inTurn(
-            List<RingUnit> units,
-            List<Integer> shuffled,
-            int[] rings,
-            UnitOrder order,
-            List<MaintenanceWindow> ofRings) {
-        WindowOpenings openings = new WindowOpenings();
-        long[] opens = IntStream.range(0, rings.length)
-                .mapToObj(unit -> Optional.ofNullable(units.get(unit).window()).orElse(ofRings.get(rings[unit])))
-                .mapToLong(openings::of)
-                .toArray();
+    /// @param inOrder moves units behind those that they wait for
+    private static List<Integer> inTurn(List<Integer> shuffled, int[] rings, long[] opens, Consumer<int[]> inOrder) {
         List<Integer> sorted = new ArrayList<>(shuffled);
         sorted.sort((one, other) -> rings[one] == rings[other]
                 ? Long.compare(opens[one], opens[other])
@@ -87,7 +100,7 @@ final class Batches {
         for (int turn = 0; turn < turns.length; turn++) {
             turns[sorted.get(turn)] = turn;
         }
-        order.push(turns, 1);
+        inOrder.accept(turns);
         sorted.sort(Comparator.comparingInt(unit -> turns[unit]));
         return sorted;
     }

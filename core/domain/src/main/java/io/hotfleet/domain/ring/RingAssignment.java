@@ -37,6 +37,7 @@ public final class RingAssignment {
     private final Policy policy;
     private final NamedRings named;
     private final UnitOrder order;
+    private final UnitNeeds needs;
     private final List<Integer> shuffled;
     private final List<Integer> preferred;
     private final Traits traits;
@@ -67,8 +68,9 @@ public final class RingAssignment {
         this.policy = policy;
         this.named = new NamedRings(units, policy);
         this.order = new UnitOrder(units, policy.orders());
+        this.needs = new UnitNeeds(units, policy.allApplications());
         this.shuffled = shuffled(units, seed);
-        this.preferred = preferredAsPilots(units, shuffled);
+        this.preferred = preferredAsPilots(units, shuffled, needs);
         this.traits = new Traits(units, policy.perRoleRing() < 0 ? List.of() : preferred);
         this.sizes = new int[policy.rings().size()];
         this.chosen = named.rings.clone();
@@ -121,7 +123,7 @@ public final class RingAssignment {
 
     /// The batch of each unit within its ring, from 0.
     public int[] batches() {
-        return Batches.of(units, shuffled, rings, order, policy);
+        return Batches.of(units, shuffled, rings, order, needs, policy);
     }
 
     public List<UnitOrder.Step> order() {
@@ -209,7 +211,10 @@ public final class RingAssignment {
     }
 
     private void divideByShare() {
-        List<Integer> rest = shuffled.stream().filter(unit -> !isNamed(unit)).toList();
+        List<Integer> unnamed = shuffled.stream().filter(unit -> !isNamed(unit)).toList();
+        int pilots = policy.lastPilotRing();
+        double pilotShare = pilots < 0 ? 0 : policy.rings().get(pilots).sharePercent();
+        List<Integer> rest = needs.sparingFirst(unnamed, (int) Math.ceil(pilotShare * unnamed.size() / 100));
         int broad = policy.broadRing();
         int ring = 0;
         for (int place = 0; place < rest.size(); place++) {
@@ -334,8 +339,8 @@ public final class RingAssignment {
         return group.reversed().stream().anyMatch(other -> other != unit && rings[other] > ring);
     }
 
-    /// Stand-alone servers come before clusters, and among each, the earliest window comes first.
-    private static List<Integer> preferredAsPilots(List<RingUnit> units, List<Integer> shuffled) {
+    /// Stand-alone servers come before clusters, and needed servers last. Among each, the earliest window comes first.
+    private static List<Integer> preferredAsPilots(List<RingUnit> units, List<Integer> shuffled, UnitNeeds needs) {
         WindowOpenings openings = new WindowOpenings();
         Map<Long, List<Integer>> servers = new TreeMap<>();
         Map<Long, List<Integer>> clusters = new TreeMap<>();
@@ -347,6 +352,7 @@ public final class RingAssignment {
         }
         return Stream.concat(servers.values().stream(), clusters.values().stream())
                 .flatMap(List::stream)
+                .sorted(Comparator.comparing(needs::isNeeded))
                 .toList();
     }
 

@@ -10,16 +10,24 @@ import io.hotfleet.planner.unit.UnitSnapshot;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// Records whether a machine's agent carries out commands. The caller holds the fleet's lock.
+/// Records whether a machine's agent carries out commands, and whether it has a reconnect script. The caller holds the
+/// fleet's lock.
 @NullMarked
 public record AgentModes(LiveContext in) {
     public void record(int machine, boolean reportOnly) {
+        record(machine, new Mark.ReportOnly(in.minute()), reportOnly);
+    }
+
+    public void recordReconnectScript(int machine, boolean hasScript) {
+        record(machine, new Mark.ReconnectScript(), hasScript);
+    }
+
+    private void record(int machine, Mark mode, boolean applies) {
         Node before = in.state().lockNodes(List.of(machine)).get(machine);
-        if (before == null || before.marks().isReportOnly() == reportOnly) {
+        if (before == null || before.marks().entries().stream().anyMatch(mode::replaces) == applies) {
             return;
         }
-        Mark mode = new Mark.ReportOnly(in.minute());
-        Marks marks = reportOnly ? before.marks().with(mode) : before.marks().without(mode::replaces);
+        Marks marks = applies ? before.marks().with(mode) : before.marks().without(mode::replaces);
         in.state().saveNodes(List.of(new LiveState.NodeChange(before, before.with(marks))));
         WorkingSet units = new WorkingSet(in.state(), in.topology());
         UnitSnapshot unit = units.unit(in.topology().unitNumberOf(machine));

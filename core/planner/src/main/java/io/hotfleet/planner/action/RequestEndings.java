@@ -132,7 +132,7 @@ public record RequestEndings(LiveContext in, WorkingSet units) {
             return node.marks().others().hasInstalled(Objects.requireNonNull(step.kb()));
         }
         return switch (step.action()) {
-            case FIX -> true;
+            case FIX, RECONNECT -> true;
             case UNINSTALL -> !hasOrInstalls(unit, node, Objects.requireNonNull(step.kb()));
             // Releases of one day follow each other by KB.
             case INSTALL ->

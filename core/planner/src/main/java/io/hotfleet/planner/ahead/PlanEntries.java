@@ -172,6 +172,7 @@ final class PlanEntries {
             case INSTALL -> UpdatePlan.Action.INSTALL;
             case UNINSTALL -> UpdatePlan.Action.UNINSTALL;
             case FIX -> UpdatePlan.Action.RESTART;
+            case RECONNECT -> throw new IllegalArgumentException("A reconnection is no entry of a plan");
         };
     }
 }

@@ -39,6 +39,8 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Hosts and their guests count as related, but have no links: [HostedMachines] has what they wait for.
 ///
+/// The same holds for a needed server and those that its restart interrupts, which [Needs] has.
+///
 /// The two sides of an order are related too, but a machine in `first` does not need those in `then` to be up.
 ///
 /// Domain controllers that no group covers are related to all other controllers, which they need only as a whole.
@@ -46,7 +48,7 @@ import org.jspecify.annotations.NullMarked;
 /// Only registered machines appear here. Immutable once built. `RestartCheck` enforces it.
 @NullMarked
 public final class Dependencies {
-    public static final Dependencies NONE = new Builder().build(ServiceMap.NONE, HostedMachines.NONE);
+    public static final Dependencies NONE = new Builder().build(ServiceMap.NONE, HostedMachines.NONE, Needs.NONE);
 
     private final Map<Integer, List<Tie>> ties;
     private final Map<Integer, Integer> hostOfCluster;
@@ -57,6 +59,7 @@ public final class Dependencies {
     private final List<Group> groups;
     private final ServiceMap serviceMap;
     private final HostedMachines hosts;
+    private final Needs needs;
     private final ControllerDomains controllerDomains;
     private final Map<Integer, List<Tie>> tiesOfUnit;
     private final BitSet relatedMachines = new BitSet();
@@ -105,12 +108,17 @@ public final class Dependencies {
         }
     }
 
-    private Dependencies(Builder built, ServiceMap serviceMap, HostedMachines hosts) {
+    private Dependencies(Builder built, ServiceMap serviceMap, HostedMachines hosts, Needs needs) {
         this.serviceMap = serviceMap;
+        this.needs = needs;
         this.hosts = hosts;
         controllerDomains = built.controllerDomains;
         relatedMachines.or(hosts.machines());
         hosts.units().forEach(unit -> built.tiesOfUnit.putIfAbsent(unit, List.of()));
+        for (Place place : needs.concerned()) {
+            relatedMachines.set(place.machine());
+            built.tiesOfUnit.putIfAbsent(place.unit(), List.of());
+        }
         ties = built.ties;
         tiesOfUnit = new LinkedHashMap<>(built.tiesOfUnit);
         ties.keySet().forEach(relatedMachines::set);
@@ -131,8 +139,24 @@ public final class Dependencies {
         return hosts;
     }
 
+    public Needs needs() {
+        return needs;
+    }
+
     public ControllerDomains controllerDomains() {
         return controllerDomains;
+    }
+
+    /// The guests that go down with the machine's restart, and the servers that it interrupts.
+    public List<Place> affectedBy(int machine) {
+        if (!hasMachine(machine)) {
+            return List.of();
+        }
+        return Stream.concat(
+                        hosts.guestsOf(machine).stream().map(HostedMachines.Carried::guest),
+                        needs.interruptedBy(machine).stream().map(Needs.Interrupted::server))
+                .distinct()
+                .toList();
     }
 
     /// Whether no machine is related to another.
@@ -260,9 +284,16 @@ public final class Dependencies {
     /// These units, and all whose state a decision about them may read. That includes what their neighbours wait for,
     /// because a unit yields only to one that is ready.
     public Set<Integer> readFor(Collection<Integer> units) {
-        Set<Integer> neighbours = hosts.withNeighbours(units);
+        Set<Integer> neighbours = hosts.withNeighbours(needs.withNeighbours(units));
         neighbours.addAll(connected(neighbours));
         return hosts.withNeighbours(neighbours);
+    }
+
+    /// These units, and those that are one step away across hosts or needs.
+    public Set<Integer> withNeighbours(Collection<Integer> units) {
+        Set<Integer> found = hosts.withNeighbours(units);
+        found.addAll(needs.withNeighbours(units));
+        return found;
     }
 
     /// The other participants of the machine's services that can move between hosts, each with its last known host.
@@ -286,6 +317,7 @@ public final class Dependencies {
     /// The units whose state decides whether a machine of this unit may restart.
     public Set<Integer> unitsBeside(int machine, int unit) {
         Set<Integer> found = hosts.withNeighbours(List.of(unit));
+        needs.unitsBeside(machine).forEach(found::add);
         ties.getOrDefault(machine, List.of()).forEach(tie -> found.addAll(tie.units()));
         for (Service service : hasMachine(machine) ? serviceMap.servicesOf(machine) : List.<Service>of()) {
             service.participants().forEach(place -> found.add(place.unit()));
@@ -440,8 +472,8 @@ public final class Dependencies {
             then.forEach(place -> add(place, toFirst));
         }
 
-        public Dependencies build(ServiceMap serviceMap, HostedMachines hosts) {
-            return new Dependencies(this, serviceMap, hosts.withOrders(orders));
+        public Dependencies build(ServiceMap serviceMap, HostedMachines hosts, Needs needs) {
+            return new Dependencies(this, serviceMap, hosts.withOrders(orders), needs);
         }
 
         private void add(Place place, Tie tie) {

@@ -13,6 +13,7 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.RequestStep;
 import io.hotfleet.planner.restart.HostTurns;
+import io.hotfleet.planner.restart.NeedTurns;
 import io.hotfleet.planner.restart.PartnerTurns;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.RestartSlot;
@@ -48,7 +49,8 @@ import org.jspecify.annotations.Nullable;
 ///    is held with the first obstacle, or rests.
 /// 5. If the unit is to wait, repeat these steps for the work that is exempt from windows or from a freeze. If it has
 ///    a request, repeat them for the requested work, whose command takes precedence.
-/// 6. A restart finally waits for its turn among [PartnerTurns], and any work for that among [HostTurns].
+/// 6. A restart finally waits for its turn among [PartnerTurns], and any work for that among [HostTurns] and
+///    [NeedTurns].
 ///
 /// The guarantees:
 ///
@@ -141,6 +143,7 @@ public final class UnitDecider {
                 : Optional.empty();
         wait = wait.or(
                 () -> new HostTurns(rules, order, this::readyToRestart, this::fitsRestart).turn(unit, command, minute));
+        wait = wait.or(() -> needTurns(command).turn(unit, unit.unit().member(command.machine()), minute));
         return wait.isPresent() ? wait.get() : decision;
     }
 
@@ -200,16 +203,39 @@ public final class UnitDecider {
         return work != null && work.step().equals(RequestStep.of(open)) ? work : null;
     }
 
+    private NeedTurns needTurns(Command command) {
+        return new NeedTurns(
+                rules,
+                this::readyApartFromNeeds,
+                (unit, member, later) -> fits(unit, member, command.restart(), later));
+    }
+
+    /// Nobody yields to a machine that lets a needed server go first, because that one may be yielding too.
     private Optional<Member> readyToRestart(UnitSnapshot unit, long minute) {
+        if (!(decideOutOfTurn(unit, minute) instanceof Act act)
+                || !act.command().restart()) {
+            return Optional.empty();
+        }
+        Member member = unit.unit().member(act.command().machine());
+        return needTurns(act.command()).forLowerTier(unit, member, minute).isEmpty()
+                ? Optional.of(member)
+                : Optional.empty();
+    }
+
+    private Optional<Member> readyApartFromNeeds(UnitSnapshot unit, long minute) {
         return decideOutOfTurn(unit, minute) instanceof Act act && act.command().restart()
                 ? Optional.of(unit.unit().member(act.command().machine()))
                 : Optional.empty();
     }
 
     private boolean fitsRestart(UnitSnapshot unit, Member member, long minute) {
+        return fits(unit, member, true, minute);
+    }
+
+    private boolean fits(UnitSnapshot unit, Member member, boolean restart, long minute) {
         for (Pass pass : passes) {
             Work work = work(unit, unit.indexOf(member.number()), minute, pass);
-            if (work != null && work.restart() && timing.start(unit, work, minute) instanceof Act) {
+            if (work != null && work.restart() == restart && timing.start(unit, work, minute) instanceof Act) {
                 return true;
             }
         }

@@ -10,7 +10,8 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.OpenRequest;
 import io.hotfleet.planner.policy.Blocks;
-import io.hotfleet.planner.restart.HostRules;
+import io.hotfleet.planner.restart.AffectedHolds;
+import io.hotfleet.planner.restart.Reconnections;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.unit.SelectedUpdate;
 import io.hotfleet.planner.unit.Unit;
@@ -44,6 +45,10 @@ public record WaitReasons(UnitDecider decider) {
     /// Why a live unit would not be given its open command any more; empty if it would. The commanded machine may be
     /// down, as it may be restarting. The caller checks the window.
     public Optional<Obstacle> objection(UnitSnapshot unit, long minute) {
+        if (unit.state().open().reconnects()) {
+            return new Reconnections(decider.rules)
+                    .objection(unit, unit.node(unit.state().open().machine()));
+        }
         if (decider.isExternal()) {
             return because(WaitCode.EXTERNAL_INSTALLER, WaitText.EXTERNAL_INSTALLER.of());
         }
@@ -65,7 +70,7 @@ public record WaitReasons(UnitDecider decider) {
         Member member = work.member();
         return Optional.ofNullable(decider.obstacle(unit, work, minute))
                 .or(() -> decider.timing.freezeOfCommand(unit, work, minute).map(WaitReasons::frozen))
-                .or(() -> decider.timing.freezeOnGuest(unit, work, minute).map(HostRules.GuestFreeze::obstacle))
+                .or(() -> decider.timing.freezeOnAffected(unit, work, minute).map(AffectedHolds.Freeze::obstacle))
                 .or(() -> open.others().isEmpty() ? Optional.empty() : decider.others.unwanted(unit))
                 .or(() -> open.restart() ? related(unit, member, minute) : Optional.empty());
     }
@@ -84,8 +89,9 @@ public record WaitReasons(UnitDecider decider) {
             if (work != null && request.steps().contains(work.step())) {
                 return Optional.ofNullable(decider.obstacle(unit, work, minute))
                         .or(() -> decider.timing.freeze(unit, work, minute).map(WaitReasons::frozen))
-                        .or(() ->
-                                decider.timing.freezeOnGuest(unit, work, minute).map(HostRules.GuestFreeze::obstacle))
+                        .or(() -> decider.timing
+                                .freezeOnAffected(unit, work, minute)
+                                .map(AffectedHolds.Freeze::obstacle))
                         .or(() -> delay(unit, node, work, minute));
             }
         }

@@ -73,6 +73,8 @@ final class WorkSelector {
                 retriesRemoval(node, member)
                         ? null
                         : unlessInTheWay(installation(unit, node, member, minute), node, member, minute);
+            // It is no work for an update; see Reconnections.
+            case RECONNECT -> null;
         };
     }
 

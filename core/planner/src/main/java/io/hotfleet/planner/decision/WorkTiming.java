@@ -10,7 +10,7 @@ import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.ReportMeaning;
-import io.hotfleet.planner.restart.HostRules;
+import io.hotfleet.planner.restart.AffectedHolds;
 import io.hotfleet.planner.restart.RestartFence;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.ring.Expedite;
@@ -91,13 +91,13 @@ final class WorkTiming {
         }
         FreezeCalendar.Period freeze =
                 decision instanceof Act ? freeze(unit, work, minute).orElse(null) : null;
-        Optional<HostRules.GuestFreeze> ofGuest =
-                decision instanceof Act && freeze == null ? freezeOnGuest(unit, work, minute) : Optional.empty();
-        if (ofGuest.isPresent()) {
+        Optional<AffectedHolds.Freeze> ofAffected =
+                decision instanceof Act && freeze == null ? freezeOnAffected(unit, work, minute) : Optional.empty();
+        if (ofAffected.isPresent()) {
             return new Decision.Hold(
-                    ofGuest.get().period().end(),
+                    ofAffected.get().period().end(),
                     WaitCode.HOLD,
-                    ofGuest.get().obstacle().message());
+                    ofAffected.get().obstacle().message());
         }
         return freeze == null
                 ? decision
@@ -113,13 +113,13 @@ final class WorkTiming {
                 .during(unit.unit().ring(), minute, minute + minutes(longestSeconds(unit.unit(), work)));
     }
 
-    /// The same for the guests that go down with the machine. Whatever passes its own freezes passes theirs too.
-    Optional<HostRules.GuestFreeze> freezeOnGuest(UnitSnapshot unit, Work work, long minute) {
+    /// The same for its guests, and the servers that it interrupts. Whatever passes its own freezes passes theirs too.
+    Optional<AffectedHolds.Freeze> freezeOnAffected(UnitSnapshot unit, Work work, long minute) {
         if (!work.restart() || freezes.periods().isEmpty()) {
             return Optional.empty();
         }
-        return rules.hosts()
-                .freezeOnGuest(
+        return rules.affectedHolds()
+                .freeze(
                         work.member(),
                         freezesFor(unit, work, minute),
                         minute,
@@ -145,7 +145,7 @@ final class WorkTiming {
         return !freezes.periods().isEmpty()
                 && exceptions.before(unit, restart, minute) > exceptions.before(unit, shared, minute)
                 && (freeze(unit, shared, minute).isPresent()
-                        || freezeOnGuest(unit, shared, minute).isPresent());
+                        || freezeOnAffected(unit, shared, minute).isPresent());
     }
 
     Optional<FreezeCalendar.Period> freezeAhead(UnitSnapshot unit, long minute) {

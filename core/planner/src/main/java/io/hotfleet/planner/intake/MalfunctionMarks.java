@@ -29,7 +29,7 @@ record MalfunctionMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, Ap
 
     private Marks withChecks(Marks marks) {
         NodeReport report = applied.report();
-        if (applied.answered() != null) {
+        if (applied.answered() != null && !applied.answered().reconnects()) {
             return marks.ended(MarkEnd.PASSED_CHECK);
         }
         if (!report.isUnhealthy()) {

@@ -31,7 +31,8 @@ public final class OvertakenReports {
                 switch (report.outcome()) {
                     case OFFLINE -> ReportCode.OVERTAKEN_OFFLINE;
                     case ONLINE -> ReportCode.OVERTAKEN_ONLINE;
-                    case PROGRESS, DEFERRED -> report.meaning().code();
+                    case PROGRESS, DEFERRED, RECONNECTED, NOT_RECONNECTED ->
+                        report.meaning().code();
                     case INSTALLED, RESTARTED, FAILED -> ReportCode.WAS_DOWN;
                 };
         int downSeconds = report.outcome() == Outcome.OFFLINE

@@ -76,7 +76,7 @@ public final class ReportApplier {
         }
         Node now = before.withSeq(report.seq(), report.memory() == null ? before.memory() : report.memory());
         return switch (report.outcome()) {
-            case PROGRESS, DEFERRED -> now;
+            case PROGRESS, DEFERRED, RECONNECTED, NOT_RECONNECTED -> now;
             case OFFLINE -> now.withOnline(false);
             case ONLINE -> now.withOnline(true);
             case FAILED -> failed(now, answered, member, report);
@@ -97,6 +97,9 @@ public final class ReportApplier {
                     case OFFLINE, ONLINE -> before.state().moved(report.at());
                     case DEFERRED -> answered == null ? before.state() : returned(before.state(), report);
                     case FAILED, INSTALLED, RESTARTED -> ended(before.state(), answered, report);
+                    // A reconnection begins no soak, and says nothing about earlier deferrals.
+                    case RECONNECTED, NOT_RECONNECTED ->
+                        (answered == null ? before.state() : before.state().withdrawn(report.at())).moved(report.at());
                 };
         ClusterState cluster = before.cluster();
         if (cluster == null) {
@@ -168,6 +171,9 @@ public final class ReportApplier {
         }
         if (report.outcome() == NodeReport.Outcome.PROGRESS) {
             return null;
+        }
+        if (report.outcome().answersReconnect() && !open.reconnects()) {
+            throw refused(member, report, "command %d is no RECONNECT".formatted(report.command()));
         }
         if (report.at() <= open.at()) {
             throw refused(member, report, "its time must be after the start of its command");

@@ -50,6 +50,9 @@ public record ReportIntake(Supplier<FleetPlan> plan, long lostUntil, long receiv
     /// @throws ReportRefused if the report contradicts the commands or the catalogue
     public Taken take(Sender sender, NodeReport told, @Nullable Command open) {
         NodeReport report = open == null ? told : told.endingFrom(earliestEnd(told, open));
+        if (open != null && open.reconnects()) {
+            report = InterruptionMarks.asAnswerToReconnect(report);
+        }
         if (isRefusedForLicence(report, sender.member())) {
             report = report.restated(
                     report.command(),

@@ -46,7 +46,16 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
 
     Marks after(AppliedReport applied) {
         NodeReport report = applied.report();
+        if (report.outcome().answersReconnect()) {
+            Marks before = applied.after().marks();
+            return applied.answered() == null
+                    ? before
+                    : InterruptionMarks.afterScript(before, applied.answered(), report);
+        }
         Marks marks = OpenRequest.after(applied.after().marks(), report.outcome(), applied.answered());
+        if (report.outcome() == NodeReport.Outcome.RESTARTED) {
+            marks = InterruptionMarks.afterRestart(marks, report.at());
+        }
         if (applied.answered() != null) {
             marks = withOthers(applied, applied.answered(), marks.ended(MarkEnd.ANSWER));
             marks = report.outcome().installs() ? marks.withoutDeferrals() : marks;
@@ -61,6 +70,7 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
                         : marks;
             case PROGRESS -> report.command() == 0 ? membership(applied, marks) : started(report, marks);
             case DEFERRED -> deferred(applied, marks);
+            case RECONNECTED, NOT_RECONNECTED -> marks;
             case FAILED ->
                 applied.answered() != null && applied.answered().restart() ? returned(applied, marks) : marks;
             case ONLINE, INSTALLED, RESTARTED -> {

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.machine;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.message.InterruptionText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import java.util.List;
@@ -30,6 +31,9 @@ public record Command(
 
     private static final int SECONDS_A_MINUTE = 60;
 
+    /// How long a reconnect script and the checks after it may take.
+    private static final int RECONNECT_MINUTES = 20;
+
     public Command(
             long id,
             int machine,
@@ -47,11 +51,17 @@ public record Command(
         INSTALL,
         FIX,
         /// Remove the update `kb` and restart.
-        UNINSTALL;
+        UNINSTALL,
+        /// Run the reconnect script, and change nothing else.
+        RECONNECT;
 
         /// What messages call this action on an update.
         public String label(String kb) {
-            return this == INSTALL ? kb : this == FIX ? "FIX" : "REMOVAL";
+            return switch (this) {
+                case INSTALL -> kb;
+                case UNINSTALL -> "REMOVAL";
+                case FIX, RECONNECT -> name();
+            };
         }
     }
 
@@ -61,8 +71,19 @@ public record Command(
         CUMULATIVE
     }
 
+    public static Command reconnect(int machine, long minute) {
+        return new Command(0, machine, minute, Action.RECONNECT, null, null, false, 0, Reason.Due.RECONNECT);
+    }
+
+    public boolean reconnects() {
+        return action == Action.RECONNECT;
+    }
+
     /// What the command is about, for use in a sentence.
     public Message subject() {
+        if (reconnects()) {
+            return InterruptionText.RECONNECTION.of();
+        }
         if (reason == Reason.Due.REQUESTED) {
             return WaitText.REQUESTED_RESTART.of();
         }
@@ -71,6 +92,9 @@ public record Command(
 
     /// The minute by which even a slow machine has carried it out.
     public long expectedEnd(Assumptions assumed) {
+        if (reconnects()) {
+            return at + RECONNECT_MINUTES;
+        }
         long seconds = assumed.longestSeconds(assumed.cumulativeInstall(), restart, drainRoles)
                 + (others.isEmpty() ? 0 : assumed.furtherInstall().longestSeconds());
         return at + Math.ceilDiv(seconds, SECONDS_A_MINUTE);
@@ -88,6 +112,7 @@ public record Command(
             case INSTALL ->
                 !kb.equals(installed) && !marks.others().hasInstalled(kb) && !marks.has(Mark.Kind.RETURNED_WITHOUT, kb);
             case UNINSTALL -> kb.equals(installed);
+            case RECONNECT -> Interruption.anyIs(Interruption.State.OWED, marks);
             case FIX ->
                 reason == Reason.Due.REQUESTED
                         ? marks.awaitsRequestedRestart() || marks.has(Mark.Kind.STARTED)

@@ -19,7 +19,9 @@ public sealed interface Mark
                 Mark.Ruled,
                 Mark.RequestResult,
                 Mark.ClaimTurn,
+                Mark.ReconnectScript,
                 HostOutage,
+                Interruption,
                 AwaitedGuests,
                 OpenRequest {
 
@@ -48,6 +50,8 @@ public sealed interface Mark
             case RequestResult result -> end == MarkEnd.REQUEST;
             case ClaimTurn turn -> end == MarkEnd.REVIEW;
             case HostOutage outage -> end == MarkEnd.REVIEW;
+            case ReconnectScript script -> end == MarkEnd.REPORT;
+            case Interruption interruption -> end == MarkEnd.REPORT;
             case AwaitedGuests awaited -> end == MarkEnd.REVIEW;
         };
     }
@@ -219,6 +223,15 @@ public sealed interface Mark
         @Override
         public boolean replaces(Mark earlier) {
             return earlier instanceof ReportOnly;
+        }
+    }
+
+    /// The machine's agent has stated that it has a reconnect script.
+    record ReconnectScript() implements Mark {
+
+        @Override
+        public boolean replaces(Mark earlier) {
+            return earlier instanceof ReconnectScript;
         }
     }
 

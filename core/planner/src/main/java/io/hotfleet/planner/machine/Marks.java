@@ -261,6 +261,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                 .without(mark -> mark instanceof OpenRequest || mark instanceof Mark.UnknownBuild)
                 .without(mark -> mark instanceof HostOutage || mark instanceof Mark.ClaimTurn)
                 .without(mark -> mark instanceof AwaitedGuests)
+                .without(mark -> mark instanceof Interruption || mark instanceof Mark.ReconnectScript)
                 .isEmpty();
     }
 
@@ -383,10 +384,12 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                         case OpenRequest.Granted request -> request.until();
                         case HostOutage outage -> outage.nextChange(minute);
                         case Mark.ClaimTurn turn -> turn.until();
+                        case Interruption one
+                        when one.state() == Interruption.State.OWED -> one.at() + Interruption.OVERDUE_MINUTES;
                         case AwaitedGuests awaited -> awaited.until();
                         case Event event
                         when event.kind() == Kind.POST_SCRIPT_FAILED || event.kind() == Kind.CHECK_FAILED ->
-                            event.at() + CHECK_MINUTES;
+                            checkCountsFrom(event);
                         case Event event when event.kind() == Kind.LEAVING_CLUSTER -> event.at() + REJOIN_MINUTES;
                         case Event event when event.kind() == Kind.SUPERSEDED -> event.at() + SUPERSEDED_MINUTES;
                         case Event event
@@ -480,6 +483,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                             PAUSED -> Importance.PRESENT_STATE;
                 };
             case Mark.Ruled ruled -> ruled.ruling() == Ruling.SKIPPED ? Importance.PROHIBITION : Importance.HISTORY;
+            case Interruption one when one.state() == Interruption.State.ENDED -> Importance.INFORMATION;
             default -> Importance.PRESENT_STATE;
         };
     }
@@ -509,6 +513,15 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
     /// The machine's own check that is failing; null if there is none.
     public @Nullable Event failedCheck() {
         return first(has(Kind.POST_SCRIPT_FAILED) ? Kind.POST_SCRIPT_FAILED : Kind.CHECK_FAILED);
+    }
+
+    /// From when a check that keeps failing is evidence against the update; NEVER while an interruption explains it.
+    public long checkCountsFrom(Event failed) {
+        long from = failed.at();
+        for (Interruption one : Interruption.among(this)) {
+            from = one.since() <= from ? Math.max(from, one.excusesUntil()) : from;
+        }
+        return from == Minutes.NEVER ? from : from + CHECK_MINUTES;
     }
 
     /// Whether a check is still failing, or the host's virtual machines are still off, after an update.
@@ -545,7 +558,9 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
 
     /// The machine has another update now, so what its source offered before is out of date.
     public Marks installed(@Nullable String kb, long at) {
-        Marks now = new Marks(at, entries, others).ended(MarkEnd.NEXT_UPDATE);
+        Marks now = new Marks(at, entries, others)
+                .ended(MarkEnd.NEXT_UPDATE)
+                .without(mark -> mark instanceof Interruption one && one.endsWithUpdateAt(at));
         return kb == null ? now : now.ended(MarkEnd.ITS_UPDATE, kb).without(mark -> mark instanceof Mark.UnknownBuild);
     }
 }

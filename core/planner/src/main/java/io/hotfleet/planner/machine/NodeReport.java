@@ -245,7 +245,14 @@ public record NodeReport(
         ONLINE,
         PROGRESS,
         /// The command is given back: the machine could not even begin, and may be told again.
-        DEFERRED;
+        DEFERRED,
+        /// The reconnect script has run, and the checks pass.
+        RECONNECTED,
+        NOT_RECONNECTED;
+
+        public boolean answersReconnect() {
+            return this == RECONNECTED || this == NOT_RECONNECTED;
+        }
 
         public boolean installs() {
             return this == INSTALLED || this == RESTARTED;

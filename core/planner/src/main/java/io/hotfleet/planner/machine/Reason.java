@@ -28,7 +28,9 @@ public sealed interface Reason {
         /// Of an INSTALL command whose `kb` is an other update, and no release of Windows.
         OTHER_UPDATES,
         /// An operator has chosen the cumulative update.
-        INSTEAD_OF_HOTPATCH;
+        INSTEAD_OF_HOTPATCH,
+        /// The reason of every RECONNECT command, and of no other.
+        RECONNECT;
 
         /// Looked up for every command that is read.
         private static final Map<String, Reason> BY_CODE =

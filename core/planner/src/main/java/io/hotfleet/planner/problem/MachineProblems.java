@@ -194,7 +194,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                     switch (failure.action()) {
                         case INSTALL -> failed(String.valueOf(failure.update()));
                         case UNINSTALL -> failedRemoval();
-                        case FIX ->
+                        case FIX, RECONNECT ->
                             own(
                                     ProblemKind.FAILED,
                                     "FIX",

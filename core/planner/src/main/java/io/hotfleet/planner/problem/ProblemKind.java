@@ -4,6 +4,7 @@ import io.hotfleet.domain.message.ClaimText;
 import io.hotfleet.domain.message.EmergencyText;
 import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.HostText;
+import io.hotfleet.domain.message.InterruptionText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.MessageCode;
 import io.hotfleet.domain.message.ProblemText;
@@ -21,6 +22,7 @@ public enum ProblemKind {
     STOPPED(ProblemText.TITLE_STOPPED, "hold"),
     STOP_ERROR(ProblemText.TITLE_STOP_ERROR, "failure"),
     NOT_BACK(ProblemText.TITLE_NOT_BACK, "not-back"),
+    NOT_RECONNECTED(InterruptionText.TITLE_NOT_RECONNECTED, "failure"),
     MALFUNCTION(ExposureText.TITLE_MALFUNCTION, "failure"),
     OUTSIDE_CLUSTER(ClaimText.TITLE_OUTSIDE_CLUSTER, "failure"),
     ROLE_OFFLINE(ProblemText.TITLE_ROLE_OFFLINE, "failure"),

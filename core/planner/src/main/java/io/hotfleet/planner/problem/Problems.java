@@ -173,6 +173,7 @@ public final class Problems {
                         own.all(!neverSeen.contains(member.number()), () -> obstacle(ahead, facts, reader.in())
                                 .or(() -> refusedSlot(facts, member, reader.in())));
                 own.spared(rollouts).ifPresent(found::add);
+                new InterruptionProblems(reader).of(facts, member).ifPresent(found::add);
                 overdue.of(facts, member, lacking).ifPresent(problem -> {
                     // It says more than that the command has no result yet.
                     found.removeIf(other -> other.id().equals(WaitCode.NODE_REPORT.name()));

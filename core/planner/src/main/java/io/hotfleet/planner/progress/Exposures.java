@@ -253,7 +253,7 @@ public final class Exposures {
                     case NEVER_SEEN, QUORUM, WINDOW_TOO_SHORT, DEFERRED, HOST_HELD, QUESTION_OPEN, WITNESS_UNKNOWN ->
                         ExposureCause.NOT_READY;
                     case HOLD ->
-                        reader.holdsOnGuests(unit.facts(), member).findAny().isPresent()
+                        reader.holdsOnAffected(unit.facts(), member).findAny().isPresent()
                                 ? ExposureCause.ON_HOLD
                                 : ExposureCause.OTHER_MACHINES;
                     default -> ExposureCause.OTHER_MACHINES;

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.progress;
 
 import io.hotfleet.domain.fleet.ServerStatus.StatusCause;
+import io.hotfleet.domain.message.InterruptionText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StatusText;
 import java.util.Optional;
@@ -31,12 +32,19 @@ record FirstCause(
                 : new FirstCause(StatusCause.OTHER_SERVER, StatusText.AWAITS_SERVER.of(server, reason), null);
     }
 
+    /// The same hold, for a server whose restart would take the held one down or interrupt it.
+    FirstCause ofAffected(String server) {
+        return new FirstCause(kind, InterruptionText.AFFECTS_HELD.of(server, reason), null);
+    }
+
     /// The same decision, for a server that waits for a pilot which awaits it.
     FirstCause ofPilot(String pilot) {
         return new FirstCause(kind, StatusText.AWAITS_PILOT.of(pilot, reason), rollout);
     }
 
     private boolean isOwnHold() {
-        return reason.is(StatusText.AWAITS_HOLD) || reason.is(StatusText.AWAITS_HOLD_UNTIL);
+        return reason.is(StatusText.AWAITS_HOLD)
+                || reason.is(StatusText.AWAITS_HOLD_UNTIL)
+                || reason.is(InterruptionText.AFFECTS_HELD);
     }
 }

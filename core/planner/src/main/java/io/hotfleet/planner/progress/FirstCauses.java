@@ -7,6 +7,8 @@ import io.hotfleet.domain.fleet.ServerStatus.StatusCause;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StatusText;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.Dependencies.Place;
+import io.hotfleet.planner.cluster.Needs;
 import io.hotfleet.planner.decision.UnitDecider;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.Offer;
@@ -126,6 +128,7 @@ final class FirstCauses {
                 .or(() -> pause(unit))
                 .or(() -> isSuspected(progress, member) ? suspicion(rollout) : Optional.empty())
                 .or(() -> approval(progress))
+                .or(() -> holdOnAffected(progress, member))
                 .or(() -> ownObstacle(progress))
                 .or(() -> earlierRings(progress, member))
                 .or(() -> otherProduct(progress))
@@ -187,6 +190,33 @@ final class FirstCauses {
                         .restraints()
                         .missingApproval(offer, reader.in().policy()))
                 .flatMap(unused -> FirstCause.decision(StatusText.AWAITS_APPROVAL.of(id), id));
+    }
+
+    /// The hold on a guest or an interrupted server that keeps the machine from restarting.
+    private Optional<FirstCause> holdOnAffected(UnitProgress unit, Member member) {
+        if (reader.holdsOnAffected(unit.facts(), member).findAny().isEmpty() || !unit.needsRestart(member)) {
+            return Optional.empty();
+        }
+        Topology topology = reader.in().topology();
+        return topology.dependencies().affectedBy(member.number()).stream()
+                .filter(other -> !unit.facts()
+                        .restraints()
+                        .holdsOn(
+                                topology.unit(other.unit()),
+                                topology.machine(other.machine()),
+                                reader.in().policy())
+                        .isEmpty())
+                .limit(LOOKED_AT_MAX)
+                .flatMap(other -> holdWhileRunning(other).stream())
+                .findFirst();
+    }
+
+    private Optional<FirstCause> holdWhileRunning(Place other) {
+        UnitReader.Facts unit = reader.read(IntStream.of(other.unit())).getFirst();
+        Member member = unit.snapshot().unit().member(other.machine());
+        return hold(unit, member)
+                .filter(unused -> unit.snapshot().node(other.machine()).online())
+                .map(cause -> cause.ofAffected(member.name()));
     }
 
     /// A unit whose ring is closed has no obstacle yet, so it is decided as if the ring were open.
@@ -265,7 +295,7 @@ final class FirstCauses {
                 .filter(hold -> hold.until() == null)
                 .limit(LOOKED_AT_MAX)
                 .flatMap(hold -> unitsUnder(hold).limit(LOOKED_AT_MAX))
-                .mapToInt(Unit::number)
+                .flatMapToInt(this::withInterrupters)
                 .distinct();
 
         List<ClosedRing> closed = new ArrayList<>();
@@ -273,13 +303,24 @@ final class FirstCauses {
             if (unit.isUnderClosingHold() || policy.isPilotRing(ring(unit))) {
                 unit.members().stream()
                         .filter(member -> unit.stage(member) == UnitProgress.Stage.PENDING)
-                        .flatMap(
-                                member -> hold(unit.facts(), member).map(cause -> cause.behind(member.name())).stream())
+                        .flatMap(member -> hold(unit.facts(), member)
+                                .or(() -> holdOnAffected(unit, member))
+                                .map(cause -> cause.behind(member.name()))
+                                .stream())
                         .forEach(cause -> closed.add(new ClosedRing(ring(unit), cause)));
             }
         }
         closed.sort(Comparator.comparingInt(ClosedRing::ring));
         return closed;
+    }
+
+    private IntStream withInterrupters(Unit unit) {
+        Needs needs = reader.in().topology().dependencies().needs();
+        return IntStream.concat(
+                IntStream.of(unit.number()),
+                unit.members().stream()
+                        .flatMap(member -> needs.interrupters(member.number()).stream())
+                        .mapToInt(Place::unit));
     }
 
     private Stream<Unit> unitsUnder(FleetHold hold) {

@@ -70,7 +70,7 @@ public final class MachineStates {
 
     private static @Nullable Command command(UnitReader.Facts unit, Member member) {
         Command open = unit.snapshot().state().open();
-        return open != null && open.machine() == member.number() ? open : null;
+        return open != null && open.machine() == member.number() && !open.reconnects() ? open : null;
     }
 
     MachineState apartFromHarm(UnitReader.Facts unit, Member member, boolean seen) {

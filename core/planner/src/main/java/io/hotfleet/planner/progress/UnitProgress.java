@@ -208,7 +208,7 @@ public record UnitProgress(
                 .filter(member -> stage(member) == Stage.PENDING)
                 .flatMap(member -> Stream.concat(
                         facts.restraints().holdsOn(unit(), member, reader.in().policy()).stream(),
-                        needsRestart(member) ? reader.holdsOnGuests(facts, member) : Stream.empty()))
+                        needsRestart(member) ? reader.holdsOnAffected(facts, member) : Stream.empty()))
                 .anyMatch(hold -> !hold.letRingsContinue());
     }
 

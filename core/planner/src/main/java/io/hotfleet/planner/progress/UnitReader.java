@@ -4,7 +4,6 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.decision.UnitDecider;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
@@ -237,7 +236,7 @@ public record UnitReader(LiveView in, RolloutGates gates) {
             case HOLD ->
                 Stream.concat(
                                 facts.restraints().holds().stream().filter(hold -> hold.covers(unit, in.policy())),
-                                unit.members().stream().flatMap(member -> holdsOnGuests(facts, member)))
+                                unit.members().stream().flatMap(member -> holdsOnAffected(facts, member)))
                         .mapToLong(hold -> hold.until() == null ? Minutes.NEVER : Minutes.of(hold.until()))
                         .max()
                         .orElse(Minutes.NEVER);
@@ -265,11 +264,10 @@ public record UnitReader(LiveView in, RolloutGates gates) {
                 .overrunSince(unit.snapshot(), member.number(), minute());
     }
 
-    /// It does not read the guests, so it includes the holds of those that are off.
-    Stream<FleetHold> holdsOnGuests(Facts facts, Member host) {
+    /// Those of its guests, and of the servers that it interrupts. It includes the holds of machines that are off.
+    Stream<FleetHold> holdsOnAffected(Facts facts, Member host) {
         Topology topology = in.topology();
-        return topology.dependencies().hosts().guestsOf(host.number()).stream()
-                .map(HostedMachines.Carried::guest)
+        return topology.dependencies().affectedBy(host.number()).stream()
                 .flatMap(guest -> facts
                         .restraints()
                         .holdsOn(topology.unit(guest.unit()), topology.machine(guest.machine()), in.policy())

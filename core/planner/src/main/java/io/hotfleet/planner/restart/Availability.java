@@ -167,6 +167,11 @@ public record Availability(RestartRules rules) {
                 .orElse(null);
     }
 
+    /// Whether it has a restart command or a slot, and has not stayed down beyond that.
+    boolean mayRestart(UnitSnapshot unit, int machine, long minute) {
+        return restart(unit, unit.node(machine), minute) != null;
+    }
+
     private static boolean isHotpatching(UnitSnapshot unit, Node node) {
         Command open = unit.state().open();
         return open != null && !open.restart() && open.machine() == node.machine() && node.online();

@@ -39,7 +39,9 @@ import org.jspecify.annotations.Nullable;
 ///    it can spare ([GroupCount]).
 /// 4. Refuse if the votes would not suffice although everybody is up. For a host, that is known beforehand: it is held.
 /// 5. Make a host wait for its own guests ([HostRules]).
-/// 6. Refuse if a cluster would depend on a witness whose place is unknown.
+/// 6. Refuse for a hold on a server that the restart interrupts, and while such a server or a needed one restarts
+///    ([NeedTurns]).
+/// 7. Refuse if a cluster would depend on a witness whose place is unknown.
 ///
 /// The guarantees, which `RestartCheckTest` checks for every state of several small fleets:
 ///
@@ -124,7 +126,10 @@ final class RestartCheck {
         found = peerIsUnknown && found != null && found.urgency() == Urgency.ABSENT
                 ? peers
                 : Refusal.graver(found, peers);
-        return hosts.guestsOf(machine).isEmpty() ? found : Refusal.graver(found, forGuests(member));
+        found = Refusal.graver(found, holdOnAffected(member));
+        found = hosts.guestsOf(machine).isEmpty() ? found : Refusal.graver(found, forGuests(member));
+        // An open command was overdue if the other one has begun beside it. It may stay, but gets no slot meanwhile.
+        return found == null && younger == null ? NeedTurns.busyNeighbour(rules, machine, true, minute) : found;
     }
 
     /// A hotpatch takes nobody down, but it waits for the machine's host and for a claimant of its cluster.
@@ -182,11 +187,15 @@ final class RestartCheck {
         return votes == null ? peers : Refusal.of(Urgency.ABSENT, votes.code(), votes.message());
     }
 
-    private @Nullable Refusal forGuests(Member host) {
-        Refusal found = rules.hosts()
-                .holdOnGuest(host)
+    private @Nullable Refusal holdOnAffected(Member restarting) {
+        return rules.affectedHolds()
+                .first(restarting)
                 .map(hold -> Refusal.of(Urgency.ABSENT, hold.code(), hold.message()))
                 .orElse(null);
+    }
+
+    private @Nullable Refusal forGuests(Member host) {
+        Refusal found = null;
         for (Affected guest : Affected.guests(related, host)) {
             found = Refusal.graver(found, inService(guest));
         }

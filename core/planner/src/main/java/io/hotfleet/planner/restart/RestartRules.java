@@ -104,6 +104,10 @@ public record RestartRules(
         return new HostRules(this);
     }
 
+    public AffectedHolds affectedHolds() {
+        return new AffectedHolds(this);
+    }
+
     public Availability availability() {
         return new Availability(this);
     }

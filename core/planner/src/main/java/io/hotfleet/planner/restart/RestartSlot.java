@@ -43,7 +43,7 @@ public record RestartSlot(
     ///
     /// @param open the command of the machine's unit; null if there is none
     public static boolean staysUp(String holder, Command open) {
-        return open != null && !open.restart() && holder.equals(AGENT);
+        return open != null && !open.restart() && !open.reconnects() && holder.equals(AGENT);
     }
 
     /// Why nobody else of its unit may.

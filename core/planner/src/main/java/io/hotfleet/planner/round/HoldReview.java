@@ -21,7 +21,8 @@ import org.jspecify.annotations.NullMarked;
 /// Marks the machines in hand whose holds let rings continue. A hold that has cost a machine a window keeps that effect
 /// until the machine is updated, or the next ring would wait for a skipped window after all.
 ///
-/// The holds on a host's running guests count as its own, unless its next update needs no restart.
+/// The holds on running guests and on interrupted servers count as a machine's own, unless its next update needs no
+/// restart.
 @NullMarked
 record HoldReview(LiveContext in, RolloutGates gates, RestartRules rules, WorkingSet units) {
 
@@ -61,10 +62,10 @@ record HoldReview(LiveContext in, RolloutGates gates, RestartRules rules, Workin
     private List<FleetHold> delaying(UnitSnapshot unit, Node node) {
         Member member = unit.unit().member(node.machine());
         List<FleetHold> own = rules.restraints().holdsOn(unit.unit(), member, in.policy());
-        List<FleetHold> ofGuests = rules.hosts().holdsOnGuests(member);
-        return ofGuests.isEmpty() || isHotpatchNext(unit, node, member)
+        List<FleetHold> ofAffected = rules.affectedHolds().all(member);
+        return ofAffected.isEmpty() || isHotpatchNext(unit, node, member)
                 ? own
-                : Stream.concat(own.stream(), ofGuests.stream()).toList();
+                : Stream.concat(own.stream(), ofAffected.stream()).toList();
     }
 
     /// Another installer's slot always permits a restart, so the guests' holds refuse that too.

@@ -2,6 +2,7 @@ package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.InterruptionText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
@@ -18,6 +19,7 @@ import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.progress.HealthGate;
+import io.hotfleet.planner.restart.Reconnections;
 import io.hotfleet.planner.restart.RelatedEvents;
 import io.hotfleet.planner.restart.RelatedMachines;
 import io.hotfleet.planner.restart.RestartRules;
@@ -64,6 +66,7 @@ import org.jspecify.annotations.Nullable;
 /// A unit with related machines ([RelatedMachines]) brings all units connected to it into the round. Whatever wakes one
 /// of them therefore wakes those that wait for it, and each decision sees the others' slots, fences and heartbeats.
 /// Hosts would connect most of a fleet, so across them a unit brings only its neighbours, and reads theirs.
+/// Across needs, it brings only the units that are waiting ([InterruptionWatch#waiting]).
 @NullMarked
 final class LiveDecisions {
     /// How long a late report can still answer a withdrawn command.
@@ -79,6 +82,7 @@ final class LiveDecisions {
     private final LivenessCheck liveness;
     private final Withdrawals withdrawals;
     private final OtherTrials trials;
+    private final InterruptionWatch interruptions;
     private final List<Command> commands = new ArrayList<>();
     private final Map<Integer, @Nullable Obstacle> holds = new HashMap<>();
     private final Set<Integer> deferred = new HashSet<>();
@@ -106,6 +110,7 @@ final class LiveDecisions {
             OtherTrials trials) {
         this.nearby = nearby;
         this.trials = trials;
+        this.interruptions = new InterruptionWatch(in, units, nearby);
         this.in = in;
         this.start = in.state().position();
         this.minute = in.minute();
@@ -162,6 +167,7 @@ final class LiveDecisions {
         }
         List<Unit> connected = loadNeighbours();
         connected.addAll(loadConnected());
+        connected.addAll(loadWaitingForNeeds());
         Set<Integer> unreviewed = dueAmong(connected);
         more |= !unreviewed.isEmpty() && !liveness.postponesAll();
         List<Unit> sleeping = new ArrayList<>(swept);
@@ -171,7 +177,7 @@ final class LiveDecisions {
             sleeping.addAll(loadConnected());
         }
         updateWitnesses();
-        readable = hosts().isEmpty()
+        readable = hosts().isEmpty() && !in.topology().dependencies().needs().hasInterruptions()
                 ? units.numbers()
                 : in.topology().dependencies().readFor(units.numbers());
         liveness.check(readable);
@@ -179,6 +185,7 @@ final class LiveDecisions {
         Map<Integer, UnitState> asleep = wake(sleeping);
         UnitDecider planner = planner(rollouts);
         new HoldReview(in, rollouts, planner.rules(), units).run();
+        interruptions.review(new Reconnections(planner.rules()));
         List<String> withdrawn = new ArrayList<>();
         // The fence of a withdrawn restart can be an objection to the command of a related machine.
         while (withdrawn.addAll(withdraw(planner, units.snapshots()))) {
@@ -266,6 +273,15 @@ final class LiveDecisions {
         return neighbours;
     }
 
+    private List<Unit> loadWaitingForNeeds() {
+        List<Unit> waiting = new ArrayList<>(interruptions.waiting());
+        if (!waiting.isEmpty()) {
+            units.load(waiting);
+            waiting.addAll(loadConnected());
+        }
+        return waiting;
+    }
+
     /// If a neighbouring host begins its restart, a cluster of hosts beside it may go on with another node.
     private Set<Integer> withClustersOfHosts(Collection<Integer> near) {
         Set<Integer> all = new LinkedHashSet<>(near);
@@ -287,7 +303,7 @@ final class LiveDecisions {
     /// it.
     private void wakeAgain(Set<Integer> changed) {
         changed.removeIf(number ->
-                !hosts().concernsUnit(number) || units.numbers().containsAll(hosts().withNeighbours(List.of(number))));
+                units.numbers().containsAll(in.topology().dependencies().withNeighbours(List.of(number))));
         for (int number : changed) {
             units.put(units.unit(number).due(minute));
             more = true;
@@ -406,10 +422,13 @@ final class LiveDecisions {
             return Map.of();
         }
         Map<Integer, UnitState> asleep = new HashMap<>();
+        boolean hasNeeds = in.topology().dependencies().needs().hasInterruptions();
         boolean hasSlotLimit = in.policy().slotLimit() < Policy.SLOTS_MAX;
         List<Integer> waiting = sleeping.stream()
-                .filter(unit ->
-                        units.of(unit).state().deferrals() > 0 || hosts().concernsUnit(unit.number()) || hasSlotLimit)
+                .filter(unit -> units.of(unit).state().deferrals() > 0
+                        || hosts().concernsUnit(unit.number())
+                        || hasSlotLimit
+                        || hasNeeds)
                 .map(Unit::number)
                 .toList();
         Map<Integer, Obstacle> held = waiting.isEmpty()
@@ -426,7 +445,8 @@ final class LiveDecisions {
                         && obstacle.message().is(WaitText.RESTARTS_FIRST);
                 // A free place wakes a waiting unit only at the end of the round.
                 boolean awaitsPlace = obstacle != null && obstacle.code() == WaitCode.SLOT_LIMIT;
-                if (!yields && !awaitsPlace) {
+                boolean awaitsNeeded = obstacle != null && obstacle.message().is(InterruptionText.NEEDED_GOES_FIRST);
+                if (!yields && !awaitsPlace && !awaitsNeeded) {
                     asleep.put(unit.number(), state);
                 }
                 units.put(units.of(unit).due(minute));
@@ -513,6 +533,7 @@ final class LiveDecisions {
         for (int i = 0; i < WorkingSet.DECISIONS_MAX && isUndecided(now.state()); i++) {
             long at = Math.max(now.state().next(), notBefore);
             Decision decision = budget.vet(now, awaitVerdict(planner, now, at));
+            decision = new Reconnections(planner.rules()).before(decision, now, Math.max(at, minute));
             UnitSnapshot after = now.after(decision, start.cursor() + commands.size() + 1);
             if (decision instanceof Decision.Act) {
                 if (at < minute
@@ -562,7 +583,7 @@ final class LiveDecisions {
     /// From when the unit's open command is withdrawn unless it has been started.
     private long expiry(UnitDecider planner, UnitSnapshot unit) {
         MaintenanceWindow window = unit.unit().window();
-        if (window == null) {
+        if (window == null || unit.state().open().reconnects()) {
             return Minutes.NEVER;
         }
         MaintenanceWindow.Span span = windows.at(window, minute);

@@ -42,6 +42,7 @@ final class LiveRound {
     private final LivenessCheck liveness;
     private final LiveDecisions decisions;
     private final GroupOutages groups;
+    private final InterruptionWatch interruptions;
     private final List<Liveness.Change> reached = new ArrayList<>();
 
     private boolean backlog;
@@ -55,6 +56,7 @@ final class LiveRound {
         this.nearby = new NearbyUnits(in, units);
         this.groups = new GroupOutages(in);
         this.liveness = new LivenessCheck(in);
+        this.interruptions = new InterruptionWatch(in, units, nearby);
         this.decisions = new LiveDecisions(in, notBefore, units, nearby, liveness, memory.trials());
     }
 
@@ -84,6 +86,7 @@ final class LiveRound {
         }
         reach(liveness.changes(in.minute()));
         groups.save(units);
+        interruptions.save();
         new GuestWatch(in, nearby).review(units.snapshots(), reports);
         memory.outages().update(in, units, memory.counts());
         new MalfunctionReview(in, units).run();
@@ -158,6 +161,7 @@ final class LiveRound {
             UnitSnapshot after = reporting.learned(before, own, slotHolders);
             units.put(beginsSoak(before.unit(), own) ? after.soakingFrom(in.minute()) : after);
             decisions.reported(before, own);
+            interruptions.reported(before, own);
         });
         Dependencies dependencies = in.topology().dependencies();
         if (!dependencies.isEmpty()) {
@@ -224,6 +228,9 @@ final class LiveRound {
                         .reached(units.of(unit), change.machine(), change.up(), in.minute())
                         .with(now));
                 groups.reached(change.machine(), change.up());
+                if (!change.up()) {
+                    interruptions.fellSilent(units.of(unit), change.machine());
+                }
                 wentOrCame.add(new LiveState.NodeChange(node, now));
             }
         }

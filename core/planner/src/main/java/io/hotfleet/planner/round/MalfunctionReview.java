@@ -50,7 +50,7 @@ record MalfunctionReview(LiveContext in, WorkingSet units) {
         if (!isAtWork && node.online()) {
             return marks.ended(MarkEnd.PASSED_CHECK);
         }
-        return !marks.has(Kind.STILL_FAILING) && failed.at() + Marks.CHECK_MINUTES <= in.minute()
+        return !marks.has(Kind.STILL_FAILING) && marks.checkCountsFrom(failed) <= in.minute()
                 ? marks.with(new Mark.Event(Kind.STILL_FAILING, failed.kb(), failed.at(), true))
                 : marks;
     }

@@ -2,6 +2,7 @@ package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.Needs;
 import io.hotfleet.planner.decision.WindowCache;
 import io.hotfleet.planner.progress.HealthGate;
 import io.hotfleet.planner.progress.RolloutCounts;
@@ -254,7 +255,8 @@ record PilotWaits(
         WindowCache windows = new WindowCache();
         Unit unit = spare(rollout, trait)
                 .mapToObj(reader.in().topology()::unitOf)
-                .min(Comparator.comparing(Unit::cluster)
+                .min(Comparator.comparing(this::interruptsOthers)
+                        .thenComparing(Unit::cluster)
                         .thenComparingLong(one -> one.window() == null
                                 ? 0
                                 : windows.at(one.window(), reader.minute()).start())
@@ -268,6 +270,12 @@ record PilotWaits(
             ahead.add(machine);
             counts.of(rollout).traits().standIn(machine);
         }
+    }
+
+    private boolean interruptsOthers(Unit unit) {
+        Needs needs = reader.in().topology().dependencies().needs();
+        return unit.members().stream()
+                .anyMatch(member -> !needs.interruptedBy(member.number()).isEmpty());
     }
 
     private boolean awaitsOwnPilot(Unit unit) {

@@ -50,7 +50,7 @@ final class SlotBudget {
     }
 
     private static boolean needsSlot(UnitSnapshot unit, Command command) {
-        return !unit.node(command.machine()).marks().isReportOnly();
+        return !command.reconnects() && !unit.node(command.machine()).marks().isReportOnly();
     }
 
     /// The decision, or a wait in its place if it is a command and no place is free.

@@ -15,6 +15,7 @@ public record AgentAnswer(
         @Nullable ReportCode code,
         @Nullable List<String> offered) {
     public static final AgentAnswer STARTED = new AgentAnswer(Outcome.PROGRESS, "offered", null, null);
+    public static final AgentAnswer RECONNECTED = new AgentAnswer(Outcome.RECONNECTED, null, null, null);
     public static final AgentAnswer DISK_FULL = deferred("the disk is full", ReportCode.DISK_FULL);
     public static final AgentAnswer BUSY = deferred("another installation is running", ReportCode.INSTALLER_BUSY);
     public static final AgentAnswer HALTED = deferred("a block, hold or freeze has stopped the command", null);

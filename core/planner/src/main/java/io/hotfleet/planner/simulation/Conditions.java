@@ -35,6 +35,9 @@ public interface Conditions {
 
     default void cameUp(SimulatedMachine machine) {}
 
+    /// The machine has run its reconnect script.
+    default void reconnected(SimulatedMachine machine) {}
+
     /// Takes a report to the fleet.
     default void deliver(NodeReport report, VirtualTime time) {
         time.report(report);

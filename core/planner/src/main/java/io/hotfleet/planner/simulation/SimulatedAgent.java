@@ -53,6 +53,10 @@ public final class SimulatedAgent {
     }
 
     void receive(Command command) {
+        if (command.reconnects()) {
+            reconnect(command);
+            return;
+        }
         refusal(command)
                 .ifPresentOrElse(
                         why -> site.time.at(
@@ -62,6 +66,10 @@ public final class SimulatedAgent {
 
     /// Carries out a command that was begun in this minute or an earlier one.
     public void resume(Command command, long start) {
+        if (command.reconnects()) {
+            reconnect(command);
+            return;
+        }
         site.time.fleet().start(command);
         if (site.reportsEverything()) {
             machine().link().send(command, AgentAnswer.STARTED);
@@ -111,6 +119,16 @@ public final class SimulatedAgent {
             link.update();
         }
         runQueued();
+    }
+
+    /// The script takes a minute. A machine that is down by then loses the command, and gets it again.
+    private void reconnect(Command command) {
+        site.time.at(now() + 1, Turn.FINISH, () -> machine().link().whenReachable(() -> {
+            if (site.time.fleet().isOpen(command)) {
+                site.conditions.reconnected(machine());
+                machine().link().send(command, AgentAnswer.RECONNECTED);
+            }
+        }));
     }
 
     private Optional<AgentAnswer> refusal(Command command) {

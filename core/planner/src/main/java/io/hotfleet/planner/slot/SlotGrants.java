@@ -153,7 +153,7 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
         Map<Long, SlotCandidate> open = new TreeMap<>();
         for (UnitSnapshot unit : in.load(commanded.get()).values()) {
             Command command = unit.state().open();
-            if (command != null) {
+            if (command != null && !command.reconnects()) {
                 open.put(
                         command.id(),
                         SlotCandidate.of(in.topology(), unit.unit().member(command.machine())));

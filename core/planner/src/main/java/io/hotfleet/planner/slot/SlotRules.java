@@ -19,7 +19,7 @@ import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Offer;
-import io.hotfleet.planner.restart.HostRules;
+import io.hotfleet.planner.restart.AffectedHolds;
 import io.hotfleet.planner.restart.RelatedMachines;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.RestartSlot;
@@ -134,7 +134,8 @@ record SlotRules(
         return holds.hold(who.unit(), who.member(), policy())
                 .map(as(holds.holdCode()))
                 .or(() -> freeze(who, holder, span, started))
-                .or(() -> takesDown(who, holder) ? restartRules().hosts().holdOnGuest(who.member()) : Optional.empty());
+                .or(() ->
+                        takesDown(who, holder) ? restartRules().affectedHolds().first(who.member()) : Optional.empty());
     }
 
     boolean takesDown(SlotCandidate who, String holder) {
@@ -179,9 +180,9 @@ record SlotRules(
         return own.isPresent() || !takesDown(who, holder)
                 ? own
                 : restartRules()
-                        .hosts()
-                        .freezeOnGuest(who.member(), freezes, span.start(), end)
-                        .map(HostRules.GuestFreeze::obstacle);
+                        .affectedHolds()
+                        .freeze(who.member(), freezes, span.start(), end)
+                        .map(AffectedHolds.Freeze::obstacle);
     }
 
     /// An exception belongs to an open command. One that has started may finish after the exception has expired.
@@ -214,7 +215,9 @@ record SlotRules(
             UnitSnapshot snapshot, SlotCandidate who, String holder, long minute, Set<Integer> granted) {
         Command open = snapshot.state().open();
         if (open != null
-                && (who.member() == null || open.machine() != who.member().number())) {
+                && (open.reconnects()
+                        || who.member() == null
+                        || open.machine() != who.member().number())) {
             return Optional.of(new Obstacle(WaitCode.NODE_REPORT, snapshot.awaited()));
         }
         boolean staysUp = RestartSlot.staysUp(holder, open);

@@ -1,10 +1,12 @@
 package io.hotfleet.planner.topology;
 
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.HostedMachines;
+import io.hotfleet.planner.cluster.Needs;
 import io.hotfleet.planner.cluster.Placements;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.cluster.Service;
@@ -36,6 +38,7 @@ final class DependencyResolver {
     private final Map<Integer, ListedCluster> clusterOfUnit = new HashMap<>();
     private final Dependencies.Builder builder = new Dependencies.Builder();
     private final List<Service> services = new ArrayList<>();
+    private final Map<String, List<Place>> membersByName = new HashMap<>();
 
     /// @param nodes in order of name; they need not be registered
     /// @param witnessHost a machine or another cluster; null if it is unknown
@@ -80,7 +83,8 @@ final class DependencyResolver {
         builder.order(first, then);
     }
 
-    Dependencies resolve(ServiceMap map, HostedMachines hosts, ControllerServices controllers) {
+    Dependencies resolve(
+            ServiceMap map, HostedMachines hosts, ControllerServices controllers, Applications applications) {
         builder.controllerDomains(controllers.domains());
         if (policy.coordinated()) {
             builder.controllers(controllers.withRole(), controllers.standingAlone(), controllers.readOnly());
@@ -89,7 +93,10 @@ final class DependencyResolver {
                 .byCluster()
                 .forEach((name, nodes) -> builder.claimedCluster(
                         name, nodes, cluster(name).map(this::nodes).orElse(List.of())));
-        return builder.build(map, hosts);
+        Needs needs = applications.isEmpty()
+                ? Needs.NONE
+                : new NeedResolver(machines, map, membersByName).resolve(applications, hosts);
+        return builder.build(map, hosts, needs);
     }
 
     private Placements placements(VmMatcher reports) {
@@ -147,6 +154,7 @@ final class DependencyResolver {
 
     private void addCluster(ListedCluster cluster, List<Place> witnessCarriers) {
         List<Place> nodes = nodes(cluster);
+        membersByName.put(cluster.name(), nodes);
         Set<Place> witnessHosts = new LinkedHashSet<>(witnessCarriers);
         int server = 0;
         if (cluster.witnessHost() != null) {
@@ -190,6 +198,7 @@ final class DependencyResolver {
 
     private void addGroup(MachineGroup group, Set<Place> controllers) {
         List<Place> members = machines.findAll(group.machines());
+        membersByName.putIfAbsent(group.name(), members);
         builder.group(
                 group,
                 members,

@@ -321,7 +321,7 @@ public final class TopologyBuilder {
                 source,
                 machines,
                 units,
-                dependencies.resolve(services, hosts, controllers),
+                dependencies.resolve(services, hosts, controllers, applications),
                 policy.windowsOfRings(),
                 IntStream.range(0, policy.rings().size())
                         .mapToObj(ring -> ExtraWindows.ofRing(policy, ring))

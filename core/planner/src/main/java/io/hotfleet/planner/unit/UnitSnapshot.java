@@ -1,6 +1,8 @@
 package io.hotfleet.planner.unit;
 
+import io.hotfleet.domain.message.InterruptionText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.MessageCode;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.planner.cluster.ClusterState;
 import io.hotfleet.planner.machine.Command;
@@ -67,6 +69,7 @@ public record UnitSnapshot(Unit unit, UnitState state, List<Node> nodes, Cluster
     public Message awaited() {
         return awaited(
                 switch (state.open().action()) {
+                    case RECONNECT -> InterruptionText.RECONNECTION_AWAITED;
                     case INSTALL -> WaitText.INSTALLATION_AWAITED;
                     case UNINSTALL -> WaitText.REMOVAL_AWAITED;
                     case FIX -> WaitText.RESTART_AWAITED;
@@ -78,7 +81,7 @@ public record UnitSnapshot(Unit unit, UnitState state, List<Node> nodes, Cluster
         return awaited(WaitText.RESULT_OVERDUE);
     }
 
-    private Message awaited(WaitText code) {
+    private Message awaited(MessageCode code) {
         Command open = state.open();
         return code.of(unit.member(open.machine()).name(), open.subject());
     }

@@ -124,7 +124,7 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
                     case INSTALL ->
                         host.due.isCumulative() ? Coverage.Rule.HOST_IN_HOTPATCH_MONTH : Coverage.Rule.HOST_UPDATE;
                     case UNINSTALL -> Coverage.Rule.HOST_UNDO;
-                    case FIX -> Coverage.Rule.HOST_REQUEST;
+                    case FIX, RECONNECT -> Coverage.Rule.HOST_REQUEST;
                 });
         if (world.estate.servers.stream().anyMatch(operator::isFrozen)) {
             world.coverage.judged(Coverage.Rule.HOST_IN_FREEZE);
@@ -148,6 +148,7 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
             case FIX ->
                 check(operator.toRestart.contains(machine), "a plain restart was requested, and happens once", machine);
             case UNINSTALL -> check(machine.has.equals(world.undone), "only an undo removes an update", machine);
+            case RECONNECT -> check(false, "nobody reconnects in a fleet without needs", machine);
             case INSTALL -> {
                 check(!job.update().equals(world.undone), "an undone update does not spread", machine);
                 // The removal of a baseline takes the hotpatches before it along.

@@ -3,6 +3,7 @@ package io.hotfleet.patch.planner.store;
 import io.hotfleet.planner.machine.AwaitedGuests;
 import io.hotfleet.planner.machine.Command.Action;
 import io.hotfleet.planner.machine.HostOutage;
+import io.hotfleet.planner.machine.Interruption;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Node;
@@ -91,7 +92,7 @@ public final class NodeCodec {
 
     static @Nullable String text(Node.Failure failure) {
         return switch (failure.action()) {
-            case FIX -> "FIX";
+            case FIX, RECONNECT -> "FIX";
             case UNINSTALL -> "REMOVAL";
             case INSTALL -> failure.update();
         };
@@ -141,6 +142,17 @@ public final class NodeCodec {
                         soon);
             }
             case "REPORT_ONLY" -> new Mark.ReportOnly(at);
+            case "RECONNECT_SCRIPT" -> new Mark.ReconnectScript();
+            case "INTERRUPTED" -> {
+                String[] parts = subject.split(" ", 5);
+                yield new Interruption(
+                        Interruption.State.valueOf(parts[0]),
+                        Integer.parseInt(parts[1]),
+                        Integer.parseInt(parts[2]),
+                        Long.parseLong(parts[3]),
+                        at,
+                        URLDecoder.decode(parts[4], StandardCharsets.UTF_8));
+            }
             case "DEFERRALS" -> {
                 String[] parts = subject.split(" ", 4);
                 yield new Mark.Deferrals(
@@ -156,7 +168,9 @@ public final class NodeCodec {
                 yield new Mark.UnknownBuild(build, unless("", parts[1]), at, soon);
             }
             default ->
-                kind.equals("DEFERRED") && Set.of("INSTALL", "FIX", "UNINSTALL").contains(subject)
+                kind.equals("DEFERRED")
+                                && Set.of("INSTALL", "FIX", "UNINSTALL", "RECONNECT")
+                                        .contains(subject)
                         ? new Mark.LostCommand(Action.valueOf(subject), at, soon)
                         : new Mark.Event(Mark.Kind.valueOf(kind), unless(NONE, subject), at, soon);
         };
@@ -196,6 +210,17 @@ public final class NodeCodec {
                         word(one.pending().machines()),
                         word(one.pending().vms()));
             case Mark.ReportOnly one -> words("REPORT_ONLY", one.at(), false, NONE);
+            case Mark.ReconnectScript _ -> words("RECONNECT_SCRIPT", 0, false, NONE);
+            case Interruption one ->
+                words(
+                        "INTERRUPTED",
+                        one.at(),
+                        false,
+                        one.state(),
+                        one.cause(),
+                        one.needed(),
+                        one.since(),
+                        URLEncoder.encode(one.failure(), StandardCharsets.UTF_8));
             // The agent's words are encoded, so that no search in SQL can take them for a mark.
             case Mark.Deferrals one ->
                 words(

@@ -28,6 +28,9 @@ import java.util.function.ObjIntConsumer;
 
 /// Reads what reports change: units, nodes, clusters. Columns are read by place, rows by the thousand.
 public final class StateTables {
+
+    private static final Map<Reason, Action> ACTION_OF_REASON =
+            Map.of(Reason.Due.UNDO, Action.UNINSTALL, Reason.Due.RECONNECT, Action.RECONNECT);
     private static final String UNIT_COLUMNS = """
             select unit, at, due, rested_from, deferrals, command, command_at, command_machine, command_fix, command_kb,
               command_hotpatch, command_restart, command_roles, command_reason, command_others from unit where fleet = $1 and\s""";
@@ -116,7 +119,7 @@ public final class StateTables {
     private static Command command(Row row) {
         Reason reason = Reason.of(row.getString(13));
         String others = row.getString("command_others");
-        Action action = row.getBoolean(8) ? Action.FIX : reason == Reason.Due.UNDO ? Action.UNINSTALL : Action.INSTALL;
+        Action action = row.getBoolean(8) ? Action.FIX : ACTION_OF_REASON.getOrDefault(reason, Action.INSTALL);
         return new Command(
                 row.getLong(5),
                 row.getInteger(7),

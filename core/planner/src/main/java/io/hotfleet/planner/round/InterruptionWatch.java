@@ -1,0 +1,203 @@
+package io.hotfleet.planner.round;
+
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.planner.cluster.Needs;
+import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.Interruption;
+import io.hotfleet.planner.machine.Interruption.State;
+import io.hotfleet.planner.machine.Marks;
+import io.hotfleet.planner.machine.Node;
+import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.restart.Reconnections;
+import io.hotfleet.planner.restart.RestartSlot;
+import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.state.NearbyUnits;
+import io.hotfleet.planner.state.WorkingSet;
+import io.hotfleet.planner.unit.Unit;
+import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.wait.WaitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Gives an [Interruption] to the servers that a restart interrupts, and moves it on once what they need is back. An
+/// instance serves one round.
+///
+/// Only a restart that Hotfleet has ordered or permitted counts. After any other, somebody may have stopped the
+/// application on purpose.
+@NullMarked
+final class InterruptionWatch {
+
+    private final LiveContext in;
+    private final WorkingSet inHand;
+    private final NearbyUnits units;
+    private final Needs needs;
+    private final List<Restart> restarts = new ArrayList<>();
+
+    /// @param at when the machine was known to be down
+    private record Restart(int machine, long since, long at) {}
+
+    InterruptionWatch(LiveContext in, WorkingSet inHand, NearbyUnits units) {
+        this.in = in;
+        this.inHand = inHand;
+        this.units = units;
+        this.needs = in.topology().dependencies().needs();
+    }
+
+    /// @param before the unit before it has learned of the reports
+    void reported(UnitSnapshot before, List<NodeReport> reports) {
+        for (NodeReport report : needs.hasInterruptions() ? reports : List.<NodeReport>of()) {
+            boolean wentDown = report.outcome() == Outcome.OFFLINE
+                    || report.outcome() == Outcome.RESTARTED
+                    || (report.outcome() == Outcome.FAILED && report.downSeconds() > 0);
+            if (wentDown && isInterrupter(report.machine()) && isOrdered(before, report)) {
+                note(before, report.machine(), report.at() - report.downMinutes(), report.at());
+            }
+        }
+    }
+
+    void fellSilent(UnitSnapshot unit, int machine) {
+        if (isInterrupter(machine) && hasPermission(unit, machine)) {
+            note(unit, machine, in.minute(), in.minute());
+        }
+    }
+
+    private boolean isInterrupter(int machine) {
+        return !needs.interruptedBy(machine).isEmpty();
+    }
+
+    /// Another installer may return its slot before the agent reports the installation.
+    private boolean isOrdered(UnitSnapshot unit, NodeReport report) {
+        boolean isByOtherInstaller = in.policy().installer() == Policy.Installer.EXTERNAL
+                && report.outcome() == Outcome.RESTARTED
+                && !report.isBareRestart();
+        return report.command() != 0 || isByOtherInstaller || hasPermission(unit, report.machine());
+    }
+
+    private boolean hasPermission(UnitSnapshot unit, int machine) {
+        Command open = unit.state().open();
+        return restartOf(unit, machine) != null
+                || in.state()
+                        .slots()
+                        .find(unit.unit().member(machine).name())
+                        .filter(slot -> !RestartSlot.staysUp(slot.holder(), open))
+                        .isPresent();
+    }
+
+    private static @Nullable Command restartOf(UnitSnapshot unit, int machine) {
+        Command open = unit.state().open();
+        return open != null && open.restart() && open.machine() == machine ? open : null;
+    }
+
+    /// A pre-script or the installer may stop the needed service long before Windows goes down.
+    private void note(UnitSnapshot unit, int machine, long since, long at) {
+        Command open = restartOf(unit, machine);
+        restarts.add(new Restart(machine, open == null ? since : Math.min(since, open.at()), at));
+    }
+
+    /// Marks the servers that the restarts of this round have interrupted.
+    void save() {
+        SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
+        for (Restart restart : restarts) {
+            for (Needs.Interrupted one : needs.interruptedBy(restart.machine())) {
+                changes.merge(
+                        one.server().machine(),
+                        marks -> interrupted(marks, restart, one.needed().machine()),
+                        (earlier, later) -> marks -> later.apply(earlier.apply(marks)));
+            }
+        }
+        units.changeMarks(changes);
+    }
+
+    /// One restart is reported several times. An earlier one of the same machine that is still open continues.
+    private Marks interrupted(Marks marks, Restart restart, int needed) {
+        long since = restart.since();
+        for (Interruption earlier : Interruption.among(marks)) {
+            if (earlier.cause() != restart.machine()) {
+                continue;
+            }
+            if (earlier.state() == State.WAITING || earlier.at() >= restart.at()) {
+                return marks;
+            }
+            since = earlier.isOpen() ? earlier.since() : since;
+        }
+        return marks.with(new Interruption(State.WAITING, restart.machine(), needed, since, in.minute(), ""));
+    }
+
+    /// The units that are not in hand, and may be waiting for one that is: for their turn, or to reconnect.
+    List<Unit> waiting() {
+        if (!needs.hasInterruptions()) {
+            return List.of();
+        }
+        Set<Integer> beside = new TreeSet<>();
+        Set<Integer> above = new TreeSet<>();
+        for (UnitSnapshot unit : inHand.snapshots()) {
+            for (Node node : unit.nodes()) {
+                needs.unitsBeside(node.machine()).forEach(beside::add);
+                needs.interruptedBy(node.machine())
+                        .forEach(one -> above.add(one.server().unit()));
+                if (node.marks().first(Interruption.class) != null || hasInterruptingHost(node)) {
+                    needs.above(node.machine()).forEach(server -> above.add(server.unit()));
+                }
+            }
+        }
+        beside.removeAll(inHand.numbers());
+        above.removeAll(inHand.numbers());
+        Set<Integer> found = new TreeSet<>();
+        if (!beside.isEmpty()) {
+            in.state().restraints().held(beside).get().forEach((number, held) -> {
+                if (held.code() == WaitCode.RELATED_MACHINE || held.code() == WaitCode.HOLD) {
+                    found.add(number);
+                }
+            });
+        }
+        units.prefetch(above);
+        above.stream().filter(number -> has(State.WAITING, units.unit(number))).forEach(found::add);
+        return found.stream().map(in.topology()::unit).toList();
+    }
+
+    private boolean hasInterruptingHost(Node guest) {
+        return in.topology().dependencies().hosts().hostsOf(guest.machine()).stream()
+                .anyMatch(carried -> isInterrupter(carried.host().machine()));
+    }
+
+    private static boolean has(State state, UnitSnapshot unit) {
+        return unit.hasMarks() && unit.nodes().stream().anyMatch(node -> Interruption.anyIs(state, node.marks()));
+    }
+
+    /// Moves on the marks of the units in hand.
+    void review(Reconnections rules) {
+        SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
+        for (UnitSnapshot unit : inHand.snapshots()) {
+            for (Node node : unit.hasMarks() ? unit.nodes() : List.<Node>of()) {
+                State next = Reconnections.canRunScript(node.marks()) ? State.OWED : State.LEFT;
+                List<Interruption> moving = Interruption.among(node.marks()).stream()
+                        .filter(mark -> mark.state() == State.WAITING
+                                ? rules.awaited(node.machine(), mark, in.minute())
+                                        .isEmpty()
+                                : mark.state() == State.OWED && next == State.LEFT)
+                        .toList();
+                if (!moving.isEmpty()) {
+                    changes.put(
+                            node.machine(),
+                            marks -> Interruption.changing(
+                                    marks, mark -> moving.contains(mark) ? mark.entering(next, in.minute()) : mark));
+                }
+            }
+        }
+        units.changeMarks(changes);
+        // Not even the pause after a deferral delays a reconnection.
+        for (UnitSnapshot unit : inHand.snapshots()) {
+            if (unit.state().open() == null && has(State.OWED, unit)) {
+                inHand.put(unit.due(in.minute()));
+            }
+        }
+    }
+}
