@@ -109,6 +109,7 @@ final class RequestText {
     private static String step(RequestStep step) {
         return switch (step.action()) {
             case FIX -> "restart";
+            case RECONNECT -> "run the reconnect script";
             case UNINSTALL -> "remove " + step.kb() + " and restart";
             case INSTALL -> "install " + step.kb() + (step.restart() ? " and restart" : " (no restart)");
         };
