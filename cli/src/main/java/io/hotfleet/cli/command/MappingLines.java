@@ -46,6 +46,10 @@ final class MappingLines {
                 lines.addAll(values(table));
             }
         }
+        if (!mapping.unreadSheets().isEmpty()) {
+            lines.add(oneLine("Sheets not read: " + ChangeWords.names(mapping.unreadSheets())));
+            lines.add("");
+        }
         if (!mapping.servers().isEmpty()) {
             lines.addAll(servers(mapping.servers()));
             lines.add("");
@@ -57,6 +61,7 @@ final class MappingLines {
         return oneLine(table.name()) + ": " + table.rowCount() + (table.rowCount() == 1 ? " row" : " rows")
                 + (table.headerRow() == 0 ? ", no header" : ", header in row " + table.headerRow())
                 + (table.leftOutRows() == 0 ? "" : ", " + table.leftOutRows() + " left out")
+                + (table.repeatedRows() == 0 ? "" : ", " + table.repeatedRows() + " merged with an earlier row")
                 + (table.doubtfulRows() == 0 ? "" : ", " + table.doubtfulRows() + " doubtful");
     }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param withoutUpdates the machines of tables and exports for which no file has a build or an update
 /// @param stated what a live fleet may take from the files
 /// @param proposedGroups with their answers; complete only in a reading for a live fleet
+/// @param rows by the name of a table; absent if each of its rows has become a machine
 @NullMarked
 public record Provenance(
         int machinesWithAssumptions,
@@ -25,7 +26,8 @@ public record Provenance(
         Map<String, VSphereGuest> inVSphere,
         Set<String> withoutUpdates,
         Stated stated,
-        List<GroupProposal> proposedGroups) {
+        List<GroupProposal> proposedGroups,
+        Map<String, RowOutcomes> rows) {
     public static final Provenance NONE = new Provenance(
             0,
             Map.of(),
@@ -33,7 +35,8 @@ public record Provenance(
             Map.of(),
             Set.of(),
             new Stated(true, Set.of(), Set.of(), Set.of(), Map.of(), Map.of()),
-            List.of());
+            List.of(),
+            Map.of());
 
     /// The sets name the clusters for which a file states that setting. The others have its default.
     ///

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -10,7 +11,6 @@ import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.fact.FactNames;
 import io.hotfleet.inventory.mapping.MappedColumn;
 import java.util.Collection;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,19 +18,30 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 class TablePackagesTest {
     private static final JavaClasses INVENTORY = new ClassFileImporter().importPath("target/classes");
-    private static final List<String> ORDER = List.of("grid", "mapping", "read", "propose", "reader");
 
     @Test
     void eachPackageUsesOnlyEarlierOnes() {
-        for (int i = 0; i < ORDER.size() - 1; i++) {
-            noClasses()
-                    .that()
-                    .resideInAPackage(from(i)[0])
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(from(i + 1))
-                    .check(INVENTORY);
-        }
+        layeredArchitecture()
+                .consideringOnlyDependenciesInLayers()
+                .layer("grid")
+                .definedBy("..inventory.grid")
+                .layer("mapping")
+                .definedBy("..inventory.mapping")
+                .layer("read")
+                .definedBy("..inventory.read")
+                .layer("propose")
+                .definedBy("..inventory.propose")
+                .layer("reader")
+                .definedBy("..inventory.reader")
+                .whereLayer("grid")
+                .mayNotAccessAnyLayer()
+                .whereLayer("mapping")
+                .mayOnlyAccessLayers("grid")
+                .whereLayer("read")
+                .mayOnlyAccessLayers("grid", "mapping")
+                .whereLayer("propose")
+                .mayOnlyAccessLayers("grid", "mapping", "read")
+                .check(INVENTORY);
     }
 
     @Test
@@ -50,12 +61,5 @@ class TablePackagesTest {
                 .dependOnClassesThat()
                 .belongToAnyOf(TableMapping.class, ColumnQuestion.class)
                 .check(INVENTORY);
-    }
-
-    private static String[] from(int first) {
-        return ORDER.stream()
-                .skip(first)
-                .map(name -> "io.hotfleet.inventory." + name)
-                .toArray(String[]::new);
     }
 }

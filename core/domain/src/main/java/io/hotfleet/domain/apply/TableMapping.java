@@ -13,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param servers the first ones, as they were read
 /// @param guesses the questions whose proposed answer was given, so that they are no longer open
+/// @param unreadSheets those of workbooks that are hidden or list no servers, such as `servers.xlsx[Schedule]`
 @NullMarked
-public record TableMapping(List<Table> tables, List<Server> servers, List<ColumnQuestion> guesses) {
-    public static final TableMapping NONE = new TableMapping(List.of(), List.of(), List.of());
+public record TableMapping(
+        List<Table> tables, List<Server> servers, List<ColumnQuestion> guesses, List<String> unreadSheets) {
+    public static final TableMapping NONE = new TableMapping(List.of(), List.of(), List.of(), List.of());
 
     /// Where a meaning comes from.
     @Schema(name = "MeaningOrigin")
@@ -37,6 +39,7 @@ public record TableMapping(List<Table> tables, List<Server> servers, List<Column
     /// @param headerRow counted from 1; 0 if the table has no header
     /// @param top the first rows of the file, among which another header can be chosen
     /// @param rowCount the rows below the header
+    /// @param repeatedRows those that were merged with an earlier row of their server
     /// @param rows a limited number: first the doubtful ones, then those that are left out, then the others
     @Schema(name = "MappedTable")
     public record Table(
@@ -47,6 +50,7 @@ public record TableMapping(List<Table> tables, List<Server> servers, List<Column
             int rowCount,
             int doubtfulRows,
             int leftOutRows,
+            int repeatedRows,
             List<Row> rows) {}
 
     /// @param heading as answers name it; "Column 3" if the table has none

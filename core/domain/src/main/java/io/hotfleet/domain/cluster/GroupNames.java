@@ -3,6 +3,8 @@ package io.hotfleet.domain.cluster;
 import io.hotfleet.windows.HostName;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +31,7 @@ public final class GroupNames {
     private static final int CHARS_MAX = 255;
     private static final int HEX = 16;
     private static final Pattern CODE = Pattern.compile("_x([0-9a-f]{4})");
+    private static final Pattern WITH_CHECKSUM = Pattern.compile("(.+)\\.[0-9a-f]{8}");
 
     private GroupNames() {}
 
@@ -43,12 +46,27 @@ public final class GroupNames {
         return name.substring(0, CHARS_MAX - ending.length()) + ending;
     }
 
-    /// The name with an ending that depends only on the source, so that it is the same in every table.
-    public static String withChecksum(String name, String source) {
+    /// Tells apart the sources that give the same name, and is the same in every table.
+    public static String checksum(String source) {
         CRC32 checksum = new CRC32();
         checksum.update(source.getBytes(StandardCharsets.UTF_8));
-        String ending = ".%08x".formatted(checksum.getValue());
-        return name.substring(0, Math.min(name.length(), CHARS_MAX - ending.length())) + ending;
+        return "%08x".formatted(checksum.getValue());
+    }
+
+    public static String withChecksum(String name, String checksum) {
+        return name.substring(0, Math.min(name.length(), CHARS_MAX - checksum.length() - 1)) + "." + checksum;
+    }
+
+    /// The name for which this one stands in, because another group has it; empty if it has no [#checksum].
+    public static Optional<String> withoutChecksum(String name) {
+        Matcher parts = WITH_CHECKSUM.matcher(name);
+        return isOfTable(name) && parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
+    }
+
+    /// Whether other cells could give the same name, because a hyphen stands for any punctuation. Similar names of
+    /// servers are spelled as they are.
+    public static boolean isAmbiguous(String name) {
+        return !name.startsWith(NAMES + ".") && name.lastIndexOf('-') > name.indexOf('.');
     }
 
     public static boolean isOfDoubtfulCluster(String name) {

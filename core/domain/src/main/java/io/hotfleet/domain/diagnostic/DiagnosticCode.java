@@ -20,6 +20,7 @@ public enum DiagnosticCode {
     EXEMPT_MACHINES_UPDATED(WARNING, "{reason}: {machines}"),
     CELLS_REJECTED(ERROR, "{fact} is unknown for {machines}, because {reason}"),
     ROW_REPEATED(WARNING, "{machines}: the machine is also in line {firstLine}; facts that differ are unknown"),
+    ROWS_MERGED(WARNING, "{reason}. The rows are read as one machine: {machines}"),
     HEADING_UNRECOGNISED(
             WARNING,
             "{machines} is read as a machine; if it is a heading, delete it or pass it with --column name=HEADING"),
@@ -145,7 +146,7 @@ public enum DiagnosticCode {
             "The role {role} has no pilot: it has no server or cluster to spare, or a later ring names them. Add a test server with this role, or accept untested updates on: {machines}"),
     PILOTS_WITHOUT_ROLES(
             WARNING,
-            "No server has a role other than domain controller, so the pilots stand only for their Windows versions, and an update that harms one kind of server can pass them. Add `roles`; agents report only common ones, such as SQL Server and IIS."),
+            "The roles of the member servers are unknown, so the pilots stand only for their Windows versions, and an update that harms one kind of server can pass them. Add `roles`; agents report only common ones, such as SQL Server and IIS."),
     PILOT_PREVENTED_BY_ORDER(
             WARNING,
             "The role {role} has no pilot, because the order puts its machines after {first}, which is in a later ring. Add a test server with this role, or leave one of these out of the order: {machines}"),
@@ -501,6 +502,9 @@ public enum DiagnosticCode {
     COLUMN_KEEPS_APART(
             WARNING,
             "The column \"{heading}\" seems to name servers that back each other up, so they take turns to restart: {example}. If they may restart together, add {options}"),
+    DOMAIN_COLUMN_UNREAD(
+            WARNING,
+            "The column \"{heading}\" is not read, so these controllers count as one domain, although it has {domains}. If those are their domains, add `--column domain=HEADING`: {machines}"),
     COLUMN_QUESTION(WARNING, "{question}"),
     HOST_MISSPELT(
             WARNING,

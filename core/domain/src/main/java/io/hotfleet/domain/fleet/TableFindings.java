@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// @param held by machine in lower case, the [ColumnQuestion#key] of the question for which it gets no update. Only
 ///     a question that a later table has raised holds machines
 /// @param leftOut the Windows machines that the tables list, and that are not in the fleet
+/// @param owners by a name in lower case that [io.hotfleet.domain.cluster.GroupNames#isAmbiguous], the group that
+/// has it
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TableFindings(
@@ -32,7 +34,8 @@ public record TableFindings(
         List<Wait> waits,
         List<ColumnQuestion> questions,
         Map<String, String> held,
-        List<String> leftOut) {
+        List<String> leftOut,
+        Map<String, NameOwner> owners) {
     public static final TableFindings NONE = new TableFindings(Map.of(), List.of(), List.of(), List.of());
 
     /// The machines of one ring and window that have the same position in a column of restart orders.
@@ -64,6 +67,15 @@ public record TableFindings(
         }
     }
 
+    /// The group to which a table has given a name, so that a later table gives a similar group another one.
+    ///
+    /// @param source the checksum of the cells from which the name was derived; empty if it is unknown
+    /// @param machines by which the group is recognised if those cells are spelled otherwise
+    @Schema(name = "TableNameOwner")
+    public record NameOwner(
+            @Schema(required = true) String source,
+            @Schema(required = true) List<String> machines) {}
+
     public TableFindings {
         waits = Objects.requireNonNullElse(waits, List.of());
         groups = Objects.requireNonNullElse(groups, Map.of());
@@ -71,11 +83,12 @@ public record TableFindings(
         questions = Objects.requireNonNullElse(questions, List.of());
         held = Objects.requireNonNullElse(held, Map.of());
         leftOut = Objects.requireNonNullElse(leftOut, List.of());
+        owners = Objects.requireNonNullElse(owners, Map.of());
     }
 
     public TableFindings(
             Map<String, List<String>> groups, List<Turn> turns, List<Wait> waits, List<ColumnQuestion> questions) {
-        this(groups, turns, waits, questions, Map.of(), List.of());
+        this(groups, turns, waits, questions, Map.of(), List.of(), Map.of());
     }
 
     public Optional<ColumnQuestion> questionHolding(String machine) {
@@ -103,7 +116,8 @@ public record TableFindings(
                 waits,
                 questions.stream().map(ColumnQuestion::forLiveFleet).toList(),
                 held,
-                leftOut);
+                leftOut,
+                owners);
     }
 
     public Map<String, String> groupByMachine() {
@@ -179,6 +193,9 @@ public record TableFindings(
                                 && wait.window != null
                                 && (wait.after.isEmpty() || areNames(wait.after))
                                 && areNames(wait.machines))
+                && owners.size() <= TableChoices.ENTRIES_MAX
+                && owners.values().stream()
+                        .allMatch(owner -> owner != null && owner.source != null && areNames(owner.machines))
                 && questions.stream().allMatch(question -> question != null && question.hasAllFields());
     }
 

@@ -84,6 +84,9 @@ public enum ColumnText implements MessageCode {
     WITNESS_UNCLEAR(
             "The witness of {1} stays unknown, because the column \"{0}\" does not name one cloud, disk or file share outside its nodes",
             "Der Zeuge von {1} bleibt unbekannt, weil die Spalte „{0}“ nicht eindeutig Cloud, Datenträger oder eine Dateifreigabe außerhalb seiner Knoten nennt"),
+    ROWS_MAY_BE_TWO_SERVERS(
+            "{0} is also in {1}, where \"{2}\" is {3} instead of {4}. If these are two servers, give each its full name",
+            "{0} steht auch in {1}, wo „{2}“ {3} statt {4} ist. Wenn es zwei Server sind, geben Sie jedem seinen vollständigen Namen"),
     NAMES_MAY_BE_HOSTS(
             "{0} has several virtual machines, so the column {1} may list hosts",
             "{0} hat mehrere virtuelle Computer, daher enthält die Spalte {1} möglicherweise Hosts"),

@@ -37,5 +37,10 @@ public enum Notation {
     OF_OTHER_SERVER,
 
     /// Beside the nodes of a cluster, the host is the active node, on which the others do not run.
-    ACTIVE_NODE
+    ACTIVE_NODE,
+    /// Hosts, IP addresses, or dotted names such as domains. Even if the column is not read, two rows with one name
+    /// that differ in it may be two servers.
+    HOSTS,
+    ADDRESSES,
+    DOTTED_NAMES
 }

@@ -1,6 +1,5 @@
 package io.hotfleet.inventory.merge;
 
-import io.hotfleet.domain.Names;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnUse;
@@ -65,6 +64,7 @@ public final class ColumnFindings {
 
     final Map<String, VSphereGuest> vSphereGuests = new LinkedHashMap<>();
 
+    final IdentityCells identities = new IdentityCells();
     private final Map<ColumnUse, Map<String, String>> labels = new EnumMap<>(ColumnUse.class);
 
     /// By heading, the machines with each cell. It is filled only for a live fleet.
@@ -72,6 +72,10 @@ public final class ColumnFindings {
 
     private @Nullable FleetInvalid unreadSchedule;
     private boolean onlyWithoutWindow;
+
+    public IdentityCells identities() {
+        return identities;
+    }
 
     public void seen(String heading) {
         headings.add(Headings.key(heading));
@@ -92,11 +96,8 @@ public final class ColumnFindings {
 
     /// @param label empty if the machines only name each other
     public void partners(String label, boolean cluster, Set<String> machines) {
-        DerivedName name = label.isEmpty()
-                ? new DerivedName(
-                        GroupNames.of(GroupNames.PARTNERS, String.join("_", machines)),
-                        Names.key(String.join("/", machines)))
-                : DerivedName.of(GroupNames.PARTNERS, label);
+        DerivedName name =
+                label.isEmpty() ? DerivedName.ofPartners(machines) : DerivedName.of(GroupNames.PARTNERS, label);
         groups.computeIfAbsent(name, unused -> new TreeSet<>()).addAll(machines);
         if (cluster && HostName.isValid(label)) {
             clusters.put(name, label);

@@ -2,12 +2,8 @@ package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.cluster.GroupNames;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /// The name that a group gets from cells of a table. It lacks their punctuation, so "Shop A+" and "Shop A-" give the
@@ -30,17 +26,23 @@ record DerivedName(String name, String source) implements Comparable<DerivedName
         return new DerivedName(GroupNames.of(name, cell), source + "\n" + Names.key(cell));
     }
 
-    /// Gives each of these groups a name of its own. Where several have the same, none keeps it, because a live fleet
-    /// would add the members of that one to whichever it has stored under the name.
-    static Function<DerivedName, String> distinctAmong(Collection<DerivedName> groups) {
-        Map<String, Set<String>> sources = groups.stream()
-                .collect(Collectors.groupingBy(
-                        group -> NameIndex.lower(group.name),
-                        Collectors.mapping(DerivedName::source, Collectors.toSet())));
-        return group ->
-                sources.getOrDefault(NameIndex.lower(group.name), Set.of()).size() > 1
-                        ? GroupNames.withChecksum(group.name, group.source)
-                        : group.name;
+    /// That of servers which only name each other.
+    static DerivedName ofPartners(Set<String> machines) {
+        return new DerivedName(
+                GroupNames.of(GroupNames.PARTNERS, String.join("_", machines)), Names.key(String.join("/", machines)));
+    }
+
+    /// Whether the cells of a later table could give the same name.
+    boolean isAmbiguous() {
+        return source.contains("\n") && GroupNames.isAmbiguous(name);
+    }
+
+    String checksum() {
+        return GroupNames.checksum(source);
+    }
+
+    String withChecksum() {
+        return GroupNames.withChecksum(name, checksum());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.cluster.ControllerDomains;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
@@ -188,6 +189,32 @@ final class DomainControllers {
         });
         if (!declared.containsAll(guessed.doubtful())) {
             keepDoubtfulApart(controllers, groups);
+        }
+        warnOfUnreadDomains(Set.copyOf(domains.unknown()), conflicts);
+    }
+
+    /// Controllers of unknown domains count as partners, so a column that contradicts that must not go unnoticed.
+    private void warnOfUnreadDomains(Set<String> controllers, Conflicts conflicts) {
+        for (InventoryFile file : files) {
+            if (controllers.size() < 2 || file.columns.identities.isEmpty()) {
+                continue;
+            }
+            List<MachineRecord> rows = file.machines.stream()
+                    .filter(row -> lookup.find(row.name()).stream().anyMatch(controllers::contains))
+                    .toList();
+            file.columns.identities.possibleDomains(rows.stream()).forEach((heading, domains) -> {
+                if (domains.size() > 1) {
+                    conflicts.add(Diagnostic.of(
+                                    DiagnosticCode.DOMAIN_COLUMN_UNREAD,
+                                    heading,
+                                    ChangeWords.names(List.copyOf(domains)))
+                            .about(rows.stream()
+                                    .flatMap(row -> lookup.find(row.name()).stream())
+                                    .distinct()
+                                    .toList())
+                            .in(file.name));
+                }
+            });
         }
     }
 

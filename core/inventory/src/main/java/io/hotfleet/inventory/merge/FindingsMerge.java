@@ -26,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param skipped the names of the machines that the files leave out
 /// @param prunes whether the machines that the files omit leave the live fleet
-
 @NullMarked
 record FindingsMerge(
         List<InventoryFile> files,
@@ -48,7 +47,7 @@ record FindingsMerge(
     }
 
     /// @param patchGroups by machine; empty if its ring has the group's name
-    DeclaredPolicy added(DeclaredPolicy stated, Map<String, String> patchGroups) {
+    DeclaredPolicy added(DeclaredPolicy stated, Map<String, String> patchGroups, DerivedNames names) {
         TableFindings before = TableFindings.of(live.tables());
         Policy policy = stated.appliedTo(live, DeclaredPolicy.NONE);
         TableFindings ordered = new TableOrder(this, before, policy).merged();
@@ -59,7 +58,8 @@ record FindingsMerge(
                 ordered.waits(),
                 open,
                 held(before, open),
-                leftOut(before));
+                leftOut(before),
+                names.owners(this::leaves));
         if (found.equals(TableFindings.NONE) && before.equals(found)) {
             return stated;
         }

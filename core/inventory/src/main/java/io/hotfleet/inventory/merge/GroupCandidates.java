@@ -11,6 +11,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,10 +49,12 @@ final class GroupCandidates {
 
     private final GroupAnswers answers;
     private final List<Server> servers;
-    private final Set<DerivedName> derived = new HashSet<>();
+    private final DerivedNames names;
+    private final Map<DerivedName, List<String>> derived = new HashMap<>();
     private Function<DerivedName, String> naming = DerivedName::name;
 
-    GroupCandidates(List<Server> servers, GroupAnswers answers) {
+    GroupCandidates(List<Server> servers, GroupAnswers answers, DerivedNames names) {
+        this.names = names;
         this.answers = answers;
         this.servers = servers.stream()
                 .sorted(Comparator.comparing(Server::name, String.CASE_INSENSITIVE_ORDER))
@@ -61,8 +64,8 @@ final class GroupCandidates {
     /// Answers refer to the final names, so the groups are found again if some of them had the same name.
     List<GroupProposal> toList() {
         List<GroupProposal> found = find();
-        naming = DerivedName.distinctAmong(derived);
-        return derived.stream().allMatch(group -> naming.apply(group).equals(group.name())) ? found : find();
+        naming = names.name(derived);
+        return derived.keySet().stream().allMatch(group -> naming.apply(group).equals(group.name())) ? found : find();
     }
 
     private List<GroupProposal> find() {
@@ -70,21 +73,21 @@ final class GroupCandidates {
         found.addAll(byApplication(outside(found, any -> true)));
         found.addAll(byNames(outside(found, any -> true)));
         // The next step looks at the same servers again, so what it finds is no rival for a name.
-        Set<DerivedName> rivals = Set.copyOf(derived);
+        Set<DerivedName> rivals = Set.copyOf(derived.keySet());
         keepAcceptedNames(found);
-        derived.retainAll(rivals);
+        derived.keySet().retainAll(rivals);
         return found;
     }
 
     /// A group that was accepted for its names stays when a later table also states its application.
     private void keepAcceptedNames(List<GroupProposal> found) {
-        Set<String> names =
+        Set<String> present =
                 found.stream().map(one -> NameIndex.lower(one.name())).collect(Collectors.toSet());
-        if (answers.accepted().stream().map(NameIndex::lower).allMatch(names::contains)) {
+        if (answers.accepted().stream().map(NameIndex::lower).allMatch(present::contains)) {
             return;
         }
         List<GroupProposal> earlier = byNames(outside(found, GroupProposal::wasAccepted)).stream()
-                .filter(one -> one.wasAccepted() && !names.contains(NameIndex.lower(one.name())))
+                .filter(one -> one.wasAccepted() && !present.contains(NameIndex.lower(one.name())))
                 .toList();
         Set<String> members = members(earlier.stream());
         found.removeIf(one -> one.lacksAnswer() && members.containsAll(one.machines()));
@@ -211,7 +214,8 @@ final class GroupCandidates {
     /// A column is read as pools only on request, which is the answer for all of them. [GroupProposals] preselects
     /// similar names if they cost no window.
     private GroupProposal proposal(Part part, Evidence evidence, Message reason) {
-        derived.add(part.derived());
+        List<String> machines = part.servers().stream().map(Server::name).toList();
+        derived.put(part.derived(), machines);
         String name = naming.apply(part.derived());
         Answer answer = Answer.OPEN;
         if (answers.declines(name)) {
@@ -221,7 +225,7 @@ final class GroupCandidates {
         }
         return new GroupProposal(
                 name,
-                part.servers().stream().map(Server::name).toList(),
+                machines,
                 evidence,
                 reason,
                 evidence == Evidence.POOL || evidence == Evidence.APPLICATION,

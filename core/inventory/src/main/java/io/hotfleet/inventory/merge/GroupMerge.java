@@ -40,19 +40,19 @@ final class GroupMerge {
 
     private final Function<DerivedName, String> naming;
 
-    GroupMerge(List<InventoryFile> files, MachineLookup lookup, Conflicts conflicts) {
-        this.naming = naming(files);
+    GroupMerge(List<InventoryFile> files, MachineLookup lookup, DerivedNames names, Conflicts conflicts) {
+        this.naming = names.name(labelled(files, lookup));
         this.lookup = lookup;
         this.conflicts = conflicts;
     }
 
     /// A label that only one server has is another spelling, such as "SQL-AG" beside "SQL AG", and no second group.
-    private static Function<DerivedName, String> naming(List<InventoryFile> files) {
+    private static Map<DerivedName, Set<String>> labelled(List<InventoryFile> files, MachineLookup lookup) {
         Map<DerivedName, Set<String>> members = new TreeMap<>();
-        files.forEach(file -> file.columns.groups.forEach((name, machines) ->
-                members.computeIfAbsent(name, absent -> new HashSet<>()).addAll(machines)));
+        files.forEach(file -> file.columns.groups.forEach((name, machines) -> machines.forEach(machine ->
+                members.computeIfAbsent(name, absent -> new HashSet<>()).addAll(lookup.find(machine)))));
         members.values().removeIf(machines -> machines.size() < MachineGroup.MACHINES_MIN);
-        return DerivedName.distinctAmong(members.keySet());
+        return members;
     }
 
     /// @param clusters the fleet's cluster that a file's name means; null if it is ignored

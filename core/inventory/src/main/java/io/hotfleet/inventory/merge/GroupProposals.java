@@ -44,6 +44,7 @@ record GroupProposals(
         List<Machine> machines,
         MachineLookup lookup,
         GroupAnswers answers,
+        DerivedNames names,
         Assumptions assumed) {
     private static final int SECONDS_A_MINUTE = 60;
 
@@ -97,7 +98,7 @@ record GroupProposals(
             }
         }
         Map<String, MaintenanceWindow> windows = windows(policy, rings);
-        List<GroupProposal> all = new GroupCandidates(servers, answers)
+        List<GroupProposal> all = new GroupCandidates(servers, answers, names)
                 .toList().stream()
                         .filter(proposal -> !guessed.containsAll(proposal.machines()))
                         .map(proposal -> judged(proposal, windows, policy))

@@ -353,9 +353,14 @@ public final class InventoryFile {
 
     /// Whether the user leaves this machine out, which is then recorded.
     public boolean isLeftOut(String machine) {
+        return omission(machine).isPresent();
+    }
+
+    /// The same, with the reason.
+    public Optional<Diagnostic> omission(String machine) {
         Optional<Diagnostic> reason = selection().machine(machine);
         reason.ifPresent(why -> leaveOutRow(machine, why));
-        return reason.isPresent();
+        return reason;
     }
 
     /// @param machine need not be a valid name

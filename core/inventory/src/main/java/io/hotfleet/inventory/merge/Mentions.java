@@ -5,9 +5,13 @@ import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Installed.Update;
+import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.CheckText;
+import io.hotfleet.domain.message.ColumnText;
+import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.inventory.Evidence.Telling;
 import io.hotfleet.inventory.FleetInvalid;
@@ -22,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -52,13 +57,46 @@ final class Mentions {
 
     /// @param doubts receives a row that repeats another and cannot be merged with it
     void add(MachineRecord machine, InventoryFile file, Map<String, Message> doubts) {
-        if (file.kind != InventoryFile.Kind.IMPORT
-                && !mentions.isEmpty()
-                && mentions.getLast().file() == file) {
-            mentions.add(new Mention(repeated(mentions.removeLast().machine(), machine, file, doubts), file));
+        Mention earlier = mentions.isEmpty() ? null : mentions.getLast();
+        if (earlier != null) {
+            doubtIfTwoServers(earlier, machine, file, doubts);
+        }
+        if (earlier != null && earlier.file() == file && earlier.machine().line() != machine.line()) {
+            file.tally.repeated();
+        }
+        if (earlier != null && earlier.file() == file && file.kind != InventoryFile.Kind.IMPORT) {
+            mentions.set(mentions.size() - 1, new Mention(repeated(earlier.machine(), machine, file, doubts), file));
         } else {
             mentions.add(new Mention(machine, file));
         }
+    }
+
+    /// One of two servers that were merged would never be patched. A later file is meant to override an earlier one,
+    /// and a tool may keep old records of a server, so those only get a warning.
+    private static void doubtIfTwoServers(
+            Mention earlier, MachineRecord row, InventoryFile file, Map<String, Message> doubts) {
+        IdentityCells cells = file.columns.identities;
+        boolean sameTable = earlier.file() == file;
+        Optional<IdentityCells.Difference> difference = sameTable
+                ? cells.merge(earlier.machine().line(), row.line())
+                : cells.compare(
+                        earlier.file().columns.identities, earlier.machine().line(), row.line());
+        difference.ifPresent(found -> {
+            Message reason = ColumnText.ROWS_MAY_BE_TWO_SERVERS.of(
+                    row.name(), earlier.place(), found.heading(), found.first(), found.second());
+            if (sameTable && file.isStrict() && (file.isTable() || cells.hasHosts())) {
+                String option = "; if they are one, add " + TableAnswers.option(ColumnUse.IGNORE.of(found.heading()));
+                doubts.putIfAbsent(
+                        TableChoices.MACHINE + row.name(),
+                        CommonText.EXPLAINED.of(
+                                file.name + ":" + row.line(),
+                                ColumnText.WITH_OPTION.of(reason, Message.english(option), "")));
+            } else {
+                file.note(Diagnostic.of(DiagnosticCode.ROWS_MERGED, reason)
+                        .about(row.name())
+                        .at(file.name, row.line()));
+            }
+        });
     }
 
     /// One record for two rows of a table. Rows that disagree about the cluster or the window have no safe reading.
@@ -83,6 +121,11 @@ final class Mentions {
                 .about(second.name())
                 .at(file.name, second.line()));
         return first.with(first.facts().agreeingWith(second.facts()));
+    }
+
+    /// Records in each file that its rows of this machine are left out.
+    void leaveOut(Diagnostic reason) {
+        mentions.forEach(one -> one.file().tally.leftOut(one.machine(), reason));
     }
 
     List<Mention> all() {

@@ -14,6 +14,7 @@ import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.InputText;
@@ -163,7 +164,9 @@ public final class Merge {
         DomainControllers controllers = new DomainControllers(files, lookup);
         controllers.addRoles(described, machine -> selection.isOfSetup() && !inFleetFiles.contains(machine.name()));
         files.forEach(file -> provenance.addVSphereGuests(file, lookup));
-        GroupMerge groupMerge = new GroupMerge(files, lookup, conflicts);
+        DerivedNames groupNames =
+                new DerivedNames(TableFindings.of(live.tables()).owners());
+        GroupMerge groupMerge = new GroupMerge(files, lookup, groupNames, conflicts);
         List<Cluster> clusters = clusterMerge.clusters(described, assumptions(), lookup, groupMerge, nodesRequired);
         files.forEach(file -> groupMerge.read(file, clusterMerge::cluster));
         controllers.addDomains(described, groupMerge);
@@ -193,7 +196,7 @@ public final class Merge {
             policy = policy.with(PolicySetting.PLACEMENTS, domains.placements());
         }
         GroupProposals candidates =
-                new GroupProposals(files, described, lookup, GroupAnswers.of(tables), assumptions());
+                new GroupProposals(files, described, lookup, GroupAnswers.of(tables), groupNames, assumptions());
         boolean proposes = !selection.given().contains(TableChoices.ONLY);
         List<GroupProposal> proposals =
                 files.stream().anyMatch(file -> !file.isFleetFile()) && (proposes || candidates.mayAddGroups())
@@ -213,7 +216,7 @@ public final class Merge {
         files.forEach(file -> askAboutPlacements(file, services));
         if (!selection.given().contains(TableChoices.ONLY)) {
             policy = new FindingsMerge(files, described, skipped(), lookup, tables, live, prunes, conflicts::add)
-                    .added(policy, patchGroups);
+                    .added(policy, patchGroups, groupNames);
         }
         if (strict) {
             windows.requireBesideUnreadHours(described, lookup, policy.appliedTo(live, DeclaredPolicy.NONE));
@@ -234,7 +237,7 @@ public final class Merge {
                 conflicts.toList(),
                 List.copyOf(inputs),
                 unjudged.beside(machines.keySet()),
-                provenance.provenance(clusterMerge.stated, proposals),
+                provenance.provenance(files, clusterMerge.stated, proposals),
                 scenario));
     }
 
@@ -312,7 +315,7 @@ public final class Merge {
                 Mentions mentions = machines.get(key);
                 boolean chosen = reason.code() == DiagnosticCode.ROWS_LEFT_OUT;
                 if (mentions == null || (chosen ? mentions.fleetFiles().isEmpty() : !mentions.measuresProduct())) {
-                    machines.remove(key);
+                    Optional.ofNullable(machines.remove(key)).ifPresent(rows -> rows.leaveOut(reason));
                     leftOut.add(key);
                     if (reason.code() != DiagnosticCode.NOT_WINDOWS) {
                         unjudged.machine(name, reason);
@@ -387,7 +390,10 @@ public final class Merge {
             } else if (facts.shownProduct().equals(Facts.UNKNOWN)) {
                 productOpen.add(name);
             }
-            if (otherBuilds.has(name, facts, () -> described || namesProduct(statements, block))) {
+            Optional<Diagnostic> otherBuild =
+                    otherBuilds.exclusion(name, facts, () -> described || namesProduct(statements, block));
+            if (otherBuild.isPresent()) {
+                mentions.leaveOut(otherBuild.get());
                 leftOut.add(mentions.key);
                 continue;
             }

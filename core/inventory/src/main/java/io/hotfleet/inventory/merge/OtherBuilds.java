@@ -8,6 +8,7 @@ import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.windows.WindowsBuild;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -22,17 +23,17 @@ final class OtherBuilds {
         this.unjudged = unjudged;
     }
 
-    boolean has(String machine, Facts facts, BooleanSupplier productStated) {
+    Optional<Diagnostic> exclusion(String machine, Facts facts, BooleanSupplier productStated) {
         if (facts.build() == null) {
-            return false;
+            return Optional.empty();
         }
         if (fitting.contains(facts)) {
-            return false;
+            return Optional.empty();
         }
         int base = Integer.parseInt(facts.build().split("\\.")[0]);
         if (WindowsBuild.fits(facts.product(), base)) {
             fitting.add(facts);
-            return false;
+            return Optional.empty();
         }
         boolean unsupported = !productStated.getAsBoolean()
                 && Product.ids().stream()
@@ -45,7 +46,7 @@ final class OtherBuilds {
                         DiagnosticCode.BUILD_OF_OTHER_PRODUCT, facts.build(), WindowsBuild.name(base), facts.product());
         excluded.add(reason, machine);
         unjudged.machine(machine, reason);
-        return true;
+        return Optional.of(reason);
     }
 
     List<Diagnostic> remarks() {

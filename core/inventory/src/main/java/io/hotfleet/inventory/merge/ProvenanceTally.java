@@ -8,6 +8,7 @@ import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.eligibility.Route;
 import io.hotfleet.domain.eligibility.Target;
 import io.hotfleet.inventory.Provenance;
+import io.hotfleet.inventory.RowOutcomes;
 import io.hotfleet.inventory.VSphereGuest;
 import io.hotfleet.inventory.fact.FactSheet;
 import java.util.EnumMap;
@@ -79,7 +80,7 @@ final class ProvenanceTally {
         });
     }
 
-    Provenance provenance(Provenance.Stated stated, List<GroupProposal> proposals) {
+    Provenance provenance(List<InventoryFile> files, Provenance.Stated stated, List<GroupProposal> proposals) {
         Map<Fact, Integer> byFact = new EnumMap<>(Fact.class);
         int machines = 0;
         for (Map.Entry<Origin, Integer> group : machinesByOrigin.entrySet()) {
@@ -87,7 +88,10 @@ final class ProvenanceTally {
             assumed.forEach(fact -> byFact.merge(fact, group.getValue(), Integer::sum));
             machines += assumed.isEmpty() ? 0 : group.getValue();
         }
-        return new Provenance(machines, byFact, inAzure, inVSphere, withoutUpdates, stated, proposals);
+        Map<String, RowOutcomes> rows = new HashMap<>();
+        files.stream().filter(file -> !file.isFleetFile()).forEach(file -> rows.put(file.name, file.tally.outcomes()));
+        rows.values().removeIf(RowOutcomes.NONE::equals);
+        return new Provenance(machines, byFact, inAzure, inVSphere, withoutUpdates, stated, proposals, rows);
     }
 
     /// Only facts that one of the machine's gates reads are counted.

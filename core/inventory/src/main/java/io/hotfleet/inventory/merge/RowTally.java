@@ -1,8 +1,12 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.InputText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.inventory.RowOutcomes;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
@@ -22,6 +26,7 @@ import java.util.TreeMap;
 public final class RowTally {
     static final int SHOWN_MAX = 3;
     static final int LISTED_MAX = 12;
+    private static final Message NO_SERVER = ColumnText.ROW_NOT_A_SERVER.of();
 
     final Set<String> called = new HashSet<>();
     private final Map<Message, Integer> passedOver = new HashMap<>();
@@ -32,6 +37,9 @@ public final class RowTally {
     private final List<String> unreadSheets = new ArrayList<>();
     private final Set<Message> remarks = new LinkedHashSet<>();
     private final Map<String, Message> refusedCells = new LinkedHashMap<>();
+    private final Map<Integer, Message> omittedLines = new HashMap<>();
+    private final Map<String, Message> omittedMachines = new HashMap<>();
+    private int repeated;
     private int skippedLines;
     private int read;
     private int joined;
@@ -53,6 +61,37 @@ public final class RowTally {
     /// @param type of the row, as a person reads it
     public void passedOver(Message type) {
         passedOver.merge(type, 1, Integer::sum);
+    }
+
+    /// A row that becomes no machine.
+    public void leftOut(int line, Diagnostic reason) {
+        omittedLines.put(line, words(reason));
+    }
+
+    /// The same for a template, a total or the like.
+    public void noServer(int line) {
+        omittedLines.put(line, NO_SERVER);
+    }
+
+    /// A machine that the merge has left out, with all its rows.
+    void leftOut(MachineRecord row, Diagnostic reason) {
+        leftOut(row.line(), reason);
+        omittedMachines.put(NameIndex.lower(row.name()), words(reason));
+    }
+
+    private static Message words(Diagnostic reason) {
+        return reason.code() == DiagnosticCode.ROWS_LEFT_OUT
+                ? reason.messages().getOrDefault("reason", NO_SERVER)
+                : NO_SERVER;
+    }
+
+    /// A row that is merged with an earlier one of its machine.
+    public void repeated() {
+        repeated++;
+    }
+
+    RowOutcomes outcomes() {
+        return new RowOutcomes(omittedLines, omittedMachines, repeated);
     }
 
     /// A field that could mean something and is not read.

@@ -16,6 +16,7 @@ import io.hotfleet.inventory.mapping.Meaning.ExportField;
 import io.hotfleet.inventory.mapping.Meaning.Use;
 import io.hotfleet.inventory.mapping.Notation;
 import io.hotfleet.inventory.mapping.ToolExport;
+import io.hotfleet.inventory.merge.IdentityCells;
 import io.hotfleet.inventory.read.GroupWindow;
 import io.hotfleet.inventory.read.PartnerCells;
 import io.hotfleet.inventory.read.ToolRows;
@@ -177,7 +178,33 @@ final class Mapper {
             assign(layout.sample().writtenKeys().indexOf("state"), Detail.REPLICA_STATE, headed);
         }
         mapOrders(rows, otherMachines);
+        noteIdentities();
         return this;
+    }
+
+    /// Any answer about a column, even to ignore it, says that it does not tell servers apart.
+    private void noteIdentities() {
+        if (shape.contains(Mapping.Shape.MACHINES_REPEAT) || has(ColumnUse.INSTANCE)) {
+            return;
+        }
+        int hosts = PlacementColumns.find(Placement.Kind.RUNS_ON, layout, choices);
+        if (hosts >= 0 && !PlacementColumns.namesActiveNodes(layout, hosts)) {
+            note(hosts, Notation.HOSTS);
+        }
+        Set<Integer> ofTool = ToolColumns.in(header);
+        for (int index = 0; index < header.size(); index++) {
+            if (index == hosts
+                    || !meanings.get(index).isEmpty()
+                    || ofTool.contains(index)
+                    || header.get(index).isEmpty()) {
+                continue;
+            }
+            if (layout.sample().most(index, IdentityCells::hasAddress)) {
+                note(index, Notation.ADDRESSES);
+            } else if (layout.sample().most(index, IdentityCells::isDottedName)) {
+                note(index, Notation.DOTTED_NAMES);
+            }
+        }
     }
 
     private void mapUses(int index) {

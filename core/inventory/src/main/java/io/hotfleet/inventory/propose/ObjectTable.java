@@ -70,7 +70,7 @@ public final class ObjectTable {
                 relations,
                 inventory);
         for (Entry entry : entries) {
-            if (!relations.leavesOut(entry.machine(), entry.line())) {
+            if (relations.omission(entry.machine(), entry.line()).isEmpty()) {
                 review.row(entry.machine(), entry.line(), relations.row(entry.machine(), entry.line(), null));
             }
         }

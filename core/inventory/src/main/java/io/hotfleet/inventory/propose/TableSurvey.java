@@ -57,7 +57,14 @@ public final class TableSurvey {
 
     private final List<SurveyedTable> tables = new ArrayList<>();
 
+    private final List<String> unreadSheets = new ArrayList<>();
+
     private TableSurvey() {}
+
+    /// Each after the name of its file, as in `servers.xlsx[Schedule]`.
+    public List<String> unreadSheets() {
+        return unreadSheets;
+    }
 
     public List<SurveyedTable> tables() {
         return tables;
@@ -88,13 +95,14 @@ public final class TableSurvey {
             GridFile.read(
                     source,
                     choices,
-                    grids -> survey.add(new Sheets(source.name(), grids, choices, selection)),
+                    grids -> survey.add(source.name(), new Sheets(source.name(), grids, choices, selection)),
                     (file, kind, remarks) -> survey);
         }
         return survey;
     }
 
-    private TableSurvey add(Sheets sheets) {
+    private TableSurvey add(String file, Sheets sheets) {
+        sheets.unread().forEach(sheet -> unreadSheets.add(file + "[" + sheet + "]"));
         sheets.eachTable(table -> {
             if (table.mayListMachines()) {
                 tables.add(table.surveyed());

@@ -9,16 +9,15 @@ import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.mapping.CellAnswers;
 import io.hotfleet.inventory.mapping.Column;
+import io.hotfleet.inventory.merge.IdentityCells;
 import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.propose.TableSurvey.Found;
 import io.hotfleet.inventory.read.StateCells;
 import io.hotfleet.inventory.read.SystemCells;
-import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Asks about the unread columns that may be states or domains in any language, because of how their cells repeat.
@@ -50,16 +49,11 @@ public final class UnknownColumns {
         return questions;
     }
 
-    /// Repeated dotted names in most rows. Those of hosts have a number before their first dot, and rarely only two
-    /// labels.
+    /// Repeated dotted names in most rows.
     private static boolean mayBeDomains(Found column) {
-        Predicate<String> dotted = cell ->
-                HostName.isValid(cell) && cell.indexOf('.') > 0 && Character.isLetter(cell.charAt(cell.length() - 1));
-        Predicate<String> unnumbered = dotted.and(cell -> Character.isLetter(cell.charAt(cell.indexOf('.') - 1)));
-        Predicate<String> ofTwoLabels = dotted.and(cell -> cell.indexOf('.') == cell.lastIndexOf('.'));
         return rows(column) > column.values().size()
-                && column.rows(unnumbered) > 0
-                && column.rows(unnumbered.or(ofTwoLabels)) * 2 > rows(column);
+                && column.rows(cell -> IdentityCells.isDottedName(cell) && IdentityCells.isUnnumbered(cell)) > 0
+                && column.rows(IdentityCells::mayBeDomain) * 2 > rows(column);
     }
 
     private static ColumnQuestion aboutDomains(Found column) {

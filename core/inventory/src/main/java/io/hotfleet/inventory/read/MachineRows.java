@@ -52,6 +52,7 @@ public final class MachineRows {
     private final OtherRows otherRows;
     private final Relations relations;
     private final NameColumn names;
+    private final IdentityColumns identities;
     private final int nameIndex;
     private final int clusterIndex;
 
@@ -78,6 +79,7 @@ public final class MachineRows {
         this.facts = new FactCells(mapping, inventory);
         this.relations = new Relations(mapping, inventory);
         this.names = new NameColumn(mapping);
+        this.identities = new IdentityColumns(mapping, inventory.columns().identities());
         this.nameIndex = mapping.index(Column.Other.NAME);
         this.clusterIndex = mapping.index(Column.Other.CLUSTER);
         this.ringIndex = mapping.index(Column.Other.RING);
@@ -117,15 +119,19 @@ public final class MachineRows {
         Optional<InputText> other = isSumOfCores(line) ? Optional.of(InputText.TOTAL_LINE) : otherRows.kind(line);
         if (other.isPresent()) {
             inventory.tally().skippedLine(other.get(), line.number());
+            inventory.tally().noServer(line.number());
             return;
         }
         inventory.tally().read();
         ToolRows.Reading exported = export.map(tool -> tool.apply(line)).orElse(null);
         if (exported != null && exported.skip(line.number())) {
+            inventory.tally().noServer(line.number());
             return;
         }
         String name = exported == null ? relations.identified(names.machine(line), line) : exported.name();
-        if (isLeftOut(name, line.cell(groupIndex)) || relations.leavesOut(name, line)) {
+        Optional<Diagnostic> omission = omission(name, line.cell(groupIndex)).or(() -> relations.omission(name, line));
+        if (omission.isPresent()) {
+            inventory.tally().leftOut(line.number(), omission.get());
             if (name.isEmpty()) {
                 inventory.tally().skippedLine(InputText.NAMELESS_LINE, line.number());
             }
@@ -134,6 +140,7 @@ public final class MachineRows {
         }
         if (exported == null && !NameCell.isValid(name) && isOtherSystem(line)) {
             inventory.tally().skippedLine(InputText.OTHER_SYSTEM_LINE, line.number());
+            inventory.tally().noServer(line.number());
             lose(line);
             return;
         }
@@ -165,9 +172,13 @@ public final class MachineRows {
                         line.cell(clusterIndex),
                         names.listsInstances() ? line.cell(ringIndex) : "",
                         Optional.ofNullable(window)))) {
+            inventory.tally().repeated();
             return;
         }
         inventory.listed(name, result.facts(), cluster, window, line.number());
+        if (result.exclusion() == null) {
+            identities.row(line);
+        }
         noteIfLabel(name, line);
         vSphere.ifPresent(columns -> inventory.columns().inVSphere(name, columns.read(line)));
         if (mapping.values().keepsApart(clusterIndex, line.cell(clusterIndex))) {
@@ -217,11 +228,13 @@ public final class MachineRows {
         return line.cells().size() <= widthMax && facts.read(line).exclusion() != null;
     }
 
-    private boolean isLeftOut(String name, String group) {
+    /// Why the user leaves out the row's machine or its patch group.
+    private Optional<Diagnostic> omission(String name, String group) {
         Optional<Diagnostic> ofGroup =
                 group.isEmpty() ? Optional.empty() : inventory.selection().group(group);
-        if (inventory.isLeftOut(name)) {
-            return true;
+        Optional<Diagnostic> ofMachine = inventory.omission(name);
+        if (ofMachine.isPresent()) {
+            return ofMachine;
         }
         ofGroup.ifPresent(reason -> inventory.leaveOutRow(name, reason));
         if (!group.isEmpty()
@@ -232,7 +245,7 @@ public final class MachineRows {
                     Diagnostic.of(DiagnosticCode.EXEMPT_MACHINES_UPDATED, SetupText.EXEMPT_GROUP_UPDATED.of(group)),
                     name);
         }
-        return ofGroup.isPresent();
+        return ofGroup;
     }
 
     /// @throws FleetInvalid if a lenient reading has rejected every row

@@ -60,8 +60,8 @@ public final class Relations {
     }
 
     /// Leaves the row out if one of its cells, or the user's answer about it, says so.
-    public boolean leavesOut(String machine, Line line) {
-        return omissions.leavesOut(machine, line);
+    public Optional<Diagnostic> omission(String machine, Line line) {
+        return omissions.omission(machine, line);
     }
 
     /// The name of the row's server, with its domain if another domain has a server of that name.

@@ -61,38 +61,39 @@ final class RowOmissions {
         }
     }
 
-    boolean leavesOut(String machine, Line line) {
-        boolean leftOut = byAnswer(machine, line) || byExemption(machine, line) || asReplica(machine, line);
-        if (!leftOut && (!answered.isEmpty() || replicationMode >= 0)) {
+    Optional<Diagnostic> omission(String machine, Line line) {
+        Optional<Diagnostic> reason =
+                byAnswer(machine, line).or(() -> byExemption(machine, line)).or(() -> asReplica(machine, line));
+        if (reason.isEmpty() && (!answered.isEmpty() || replicationMode >= 0)) {
             kept.add(machine);
         }
-        return leftOut;
+        return reason;
     }
 
     /// Looks at every column, because an answer counts as misspelt unless it has matched a cell.
-    private boolean byAnswer(String machine, Line line) {
-        boolean leftOut = false;
+    private Optional<Diagnostic> byAnswer(String machine, Line line) {
+        Optional<Diagnostic> leftOut = Optional.empty();
         for (Map.Entry<Integer, Map<String, Optional<Diagnostic>>> column : answered.entrySet()) {
             int index = column.getKey();
             Optional<Diagnostic> reason =
                     column.getValue().computeIfAbsent(line.cell(index), cell -> reason(index, cell));
-            if (reason.isEmpty() || leftOut) {
+            if (reason.isEmpty() || leftOut.isPresent()) {
                 continue;
             }
             used.add(index);
             if (!StateCells.isWithoutPower(line.cell(index))) {
                 inventory.leaveOutRow(machine, reason.get());
-                leftOut = true;
+                leftOut = reason;
             } else if (!inventory.selection().keeps(TableChoices.MACHINE + machine)) {
                 withoutPower.put(machine, reason.get());
-                leftOut = true;
+                leftOut = reason;
             }
         }
         return leftOut;
     }
 
     /// `Get-VM` also lists the copy that Hyper-V Replica keeps of a machine, which runs only after a failover.
-    private boolean asReplica(String machine, Line line) {
+    private Optional<Diagnostic> asReplica(String machine, Line line) {
         String mode = line.cell(replicationMode);
         boolean isReplica = !mode.isEmpty()
                 && GuestRows.isReplica(mode)
@@ -103,7 +104,7 @@ final class RowOmissions {
             String cell = CellAnswers.named(mapping.heading(replicationMode), mode);
             withoutPower.put(machine, Diagnostic.of(DiagnosticCode.ROWS_LEFT_OUT, SetupText.CELL_LEFT_OUT.of(cell)));
         }
-        return isReplica;
+        return isReplica ? Optional.ofNullable(withoutPower.get(machine)) : Optional.empty();
     }
 
     private Optional<Diagnostic> reason(int index, String cell) {
@@ -117,7 +118,7 @@ final class RowOmissions {
         return mapping.has(index, ColumnUse.STATE);
     }
 
-    private boolean byExemption(String machine, Line line) {
+    private Optional<Diagnostic> byExemption(String machine, Line line) {
         if (line.struck() && inventory.isTable()) {
             return exempt(machine, "strikethrough");
         }
@@ -134,11 +135,11 @@ final class RowOmissions {
                 return exempt(machine, CellAnswers.named(heading, cell));
             }
         }
-        return false;
+        return Optional.empty();
     }
 
-    /// Returns whether the row is left out, which needs `--leave-out`.
-    private boolean exempt(String machine, String cell) {
+    /// Returns why the row is left out, which needs `--leave-out`.
+    private Optional<Diagnostic> exempt(String machine, String cell) {
         Optional<Diagnostic> reason = inventory.selection().cell(cell);
         reason.ifPresent(why -> inventory.leaveOutRow(machine, why));
         if (reason.isEmpty() && inventory.isStrict() && !inventory.selection().keeps(TableChoices.CELL + cell)) {
@@ -146,7 +147,7 @@ final class RowOmissions {
                     Diagnostic.of(DiagnosticCode.EXEMPT_MACHINES_UPDATED, SetupText.EXEMPT_CELL_UPDATED.of(cell)),
                     machine);
         }
-        return reason.isPresent();
+        return reason;
     }
 
     /// Whether the cell exempts its row without a question.

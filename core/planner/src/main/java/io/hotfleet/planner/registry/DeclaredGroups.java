@@ -4,6 +4,7 @@ import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.Change.Subject;
 import io.hotfleet.domain.apply.Changes;
 import io.hotfleet.domain.cluster.GroupLimits;
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.planner.cluster.ServiceMap;
@@ -36,27 +37,53 @@ record DeclaredGroups(
         declared.machines().forEach(machine -> known.add(machine.spec().name()));
         Map<String, MachineGroup> omitted = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         omitted.putAll(live.groups);
+        Map<String, Set<String>> ofRivals = membersOfRivals();
         for (MachineGroup group : declared.groups()) {
             MachineGroup before = omitted.remove(group.name());
             if (before != null) {
-                change(before, before.withMachines(members(group, before, known)), group);
+                change(before, before.withMachines(members(group, without(before, ofRivals), known)), group);
             } else if (isWanted(group)) {
                 membership.change(group.replacing(null));
             }
         }
         Set<String> partnered = new TreeSet<>();
         omitted.forEach((name, group) -> {
-            if (isRemoved(name)) {
+            MachineGroup rest = without(group, ofRivals);
+            if (isRemoved(name) || (!rest.equals(group) && !rest.hasEnoughMachines())) {
                 membership.dropGroup(name);
                 return;
             }
             if (!declared.isPartial()) {
                 notes.add(Subject.GROUP, Change.Action.EXTRA, name);
             }
-            change(group, group, group);
-            group.machines().stream().filter(known::contains).forEach(partnered::add);
+            change(group, rest, group);
+            rest.machines().stream().filter(known::contains).forEach(partnered::add);
         });
         return partnered;
+    }
+
+    /// By the name of a group, the members of the declared groups whose cells would give the same name.
+    private Map<String, Set<String>> membersOfRivals() {
+        Map<String, Set<String>> members = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (MachineGroup group : declared.groups()) {
+            GroupNames.withoutChecksum(group.name())
+                    .filter(name -> live.groups.containsKey(group.name()) || isWanted(group))
+                    .ifPresent(name -> members.computeIfAbsent(
+                                    name, unused -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER))
+                            .addAll(group.machines()));
+        }
+        return members;
+    }
+
+    /// A stored group may have joined two with similar names. It must not go on counting the other's members as
+    /// its own.
+    private MachineGroup without(MachineGroup stored, Map<String, Set<String>> ofRivals) {
+        Set<String> others = ofRivals.get(stored.name());
+        return others == null || merge.keeps(ValueKey.MEMBERS, stored.name())
+                ? stored
+                : stored.withMachines(stored.machines().stream()
+                        .filter(name -> !others.contains(name))
+                        .toList());
     }
 
     /// A machine that the declaration omits still gets updates unless it is pruned, so it stays in its groups. A table

@@ -208,7 +208,7 @@ class UnknownFactsTest extends HostStory {
                 List.of("ignore=Status"),
                 ColumnQuestion.Proposal.YES);
         TableFindings found = new TableFindings(
-                Map.of(), List.of(), List.of(), List.of(question), Map.of("s-2", question.key()), List.of());
+                Map.of(), List.of(), List.of(), List.of(question), Map.of("s-2", question.key()), List.of(), Map.of());
         create(policy().with(PolicySetting.TABLES, TableChoices.NONE.with(found)));
         servers("s", 2);
 

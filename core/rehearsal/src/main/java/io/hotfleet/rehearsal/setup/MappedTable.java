@@ -6,8 +6,10 @@ import io.hotfleet.domain.apply.TableMapping.Outcome;
 import io.hotfleet.domain.apply.TableMapping.Value;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableAnswers;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
+import io.hotfleet.inventory.RowOutcomes;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.fact.SystemName;
 import io.hotfleet.inventory.mapping.CellAnswers;
@@ -57,6 +59,7 @@ final class MappedTable {
 
     private final SurveyedTable table;
     private final RowOutcomes outcomes;
+    private final Map<String, Message> doubts;
     private final List<Meaning> meanings = new ArrayList<>();
     private final List<List<String>> further = new ArrayList<>();
 
@@ -68,7 +71,9 @@ final class MappedTable {
     private int doubtfulRows;
     private int leftOutRows;
 
-    MappedTable(SurveyedTable table, ValueMeanings known, RowOutcomes outcomes) {
+    /// @param doubts by the choice that would leave their rows out, in any case
+    MappedTable(SurveyedTable table, ValueMeanings known, RowOutcomes outcomes, Map<String, Message> doubts) {
+        this.doubts = doubts;
         this.table = table;
         this.outcomes = outcomes;
         this.groups = table.mapping().index(Column.Other.RING);
@@ -148,7 +153,13 @@ final class MappedTable {
                 .map(value -> new Meaning(ColumnUse.STATE.label(), value.origin()));
     }
 
-    boolean hasDoubtfulValues() {
+    /// Whether a row beyond the first ones may have to be shown or counted.
+    boolean needsAllRows() {
+        return table.rowCount() > SurveyedTable.ROWS_MAX
+                && (!doubts.isEmpty() || outcomes.leavesOutRows() || hasDoubtfulValues());
+    }
+
+    private boolean hasDoubtfulValues() {
         return values.values().stream()
                 .flatMap(column -> column.values().stream())
                 .anyMatch(Value::doubtful);
@@ -182,14 +193,19 @@ final class MappedTable {
                 return new Judged(row, Outcome.LEFT_OUT, SetupText.CELL_LEFT_OUT.of(cell));
             }
         }
-        Optional<Message> doubt = outcomes.doubt(row.machine(), line.cell(groups));
+        Optional<Message> doubt = Optional.ofNullable(doubts.get(TableChoices.MACHINE + row.machine()))
+                .or(() -> doubtAboutGroup(line.cell(groups)));
         if (doubt.isPresent()) {
             values.keySet().forEach(index -> doubtIfNotUnderstood(index, line));
             return new Judged(row, Outcome.DOUBTFUL, doubt.get());
         }
-        return outcomes.omission(row.machine())
+        return outcomes.omission(line.number(), row.machine())
                 .map(reason -> new Judged(row, Outcome.LEFT_OUT, reason))
                 .orElseGet(() -> new Judged(row, Outcome.READ, null));
+    }
+
+    private Optional<Message> doubtAboutGroup(String group) {
+        return Optional.ofNullable(doubts.get(TableChoices.GROUP + group));
     }
 
     private void doubtIfNotUnderstood(int index, Line line) {
@@ -197,8 +213,7 @@ final class MappedTable {
         if (value == null || meanings.get(index).label().equals(ColumnUse.STATE.label())) {
             return;
         }
-        boolean isNewGroup =
-                index == groups && outcomes.doubtAboutGroup(value.text()).isPresent();
+        boolean isNewGroup = index == groups && doubtAboutGroup(value.text()).isPresent();
         boolean completedElsewhere = meanings.get(index).label().equals(Column.PRODUCT.label())
                 && SystemName.of(value.text()) instanceof SystemName.Vague
                 && table.hasVersions();
@@ -236,6 +251,7 @@ final class MappedTable {
                 table.rowCount(),
                 doubtfulRows,
                 leftOutRows,
+                outcomes.repeated(),
                 rows.values().stream()
                         .flatMap(List::stream)
                         .limit(SurveyedTable.ROWS_MAX)

@@ -28,6 +28,7 @@ import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Machine;
+import io.hotfleet.inventory.RowOutcomes;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.mapping.Column;
@@ -86,6 +87,7 @@ final class TableReading {
     private List<ColumnQuestion> aboutColumns = List.of();
     private List<TableSurvey.Found> columns = List.of();
     private List<SurveyedTable> tables = List.of();
+    private List<String> unreadSheets = List.of();
 
     private final List<ColumnQuestion> guesses;
 
@@ -160,6 +162,7 @@ final class TableReading {
     private void surveyAgain() {
         TableSurvey survey = TableSurvey.of(files, selection(), authors);
         tables = survey.tables();
+        unreadSheets = survey.unreadSheets();
         columns = survey.columns();
     }
 
@@ -205,9 +208,7 @@ final class TableReading {
 
     /// @param fleet null if the tables cannot be read
     TableMapping mapping(@Nullable Fleet fleet) {
-        if (tables.isEmpty()) {
-            return new TableMapping(List.of(), fleet == null ? List.of() : FirstServers.of(fleet), guesses);
-        }
+
         TableSelection selection = selection();
         ValueMeanings values = new ValueMeanings(
                 selection,
@@ -219,24 +220,22 @@ final class TableReading {
                         .filter(Omission::leftOut)
                         .map(Omission::choice)
                         .collect(Collectors.toSet()));
-        RowOutcomes outcomes = new RowOutcomes(doubts, fleet);
-        List<MappedTable> mapped = tables.stream()
-                .map(table -> new MappedTable(table, values, outcomes))
-                .toList();
-        int rows = tables.stream().mapToInt(SurveyedTable::rowCount).sum();
-        boolean firstRowsSuffice = rows <= SurveyedTable.ROWS_MAX
-                || (outcomes.areAllRead(rows) && mapped.stream().noneMatch(MappedTable::hasDoubtfulValues));
-        for (int i = 0; i < tables.size(); i++) {
-            if (firstRowsSuffice) {
-                tables.get(i).firstRows().forEach(mapped.get(i)::add);
+        Map<String, RowOutcomes> outcomes =
+                fleet == null ? Map.of() : fleet.provenance().rows();
+        Map<String, Message> doubted = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        doubted.putAll(doubts);
+        List<TableMapping.Table> shown = new ArrayList<>();
+        for (SurveyedTable table : tables) {
+            MappedTable mapped =
+                    new MappedTable(table, values, outcomes.getOrDefault(table.name(), RowOutcomes.NONE), doubted);
+            if (mapped.needsAllRows()) {
+                table.eachRow(mapped::add);
             } else {
-                tables.get(i).eachRow(mapped.get(i)::add);
+                table.firstRows().forEach(mapped::add);
             }
+            shown.add(mapped.build());
         }
-        return new TableMapping(
-                mapped.stream().map(MappedTable::build).toList(),
-                fleet == null ? List.of() : FirstServers.of(fleet),
-                guesses);
+        return new TableMapping(shown, fleet == null ? List.of() : FirstServers.of(fleet), guesses, unreadSheets);
     }
 
     /// The patch groups that are not left out, each with the number of its rows.

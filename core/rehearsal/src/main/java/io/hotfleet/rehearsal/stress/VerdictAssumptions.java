@@ -1,6 +1,7 @@
 package io.hotfleet.rehearsal.stress;
 
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
@@ -37,7 +38,7 @@ record VerdictAssumptions(StressedFleet fleet) {
                             : StressText.STRESS_OWN_HOSTS.of(names(unplaced), unplaced.size())));
         }
         if (subject.beds().assumesOneDomain(bed)) {
-            all.add(Assumption.of("one-domain", StressText.STRESS_ONE_DOMAIN.of()));
+            all.add(Assumption.of("one-domain", oneDomain(bed)));
         }
         if (needsAntiAffinity(bed, hosts)) {
             all.add(Assumption.of("anti-affinity", StressText.STRESS_ANTI_AFFINITY.of()));
@@ -55,6 +56,16 @@ record VerdictAssumptions(StressedFleet fleet) {
             all.add(Assumption.of("running", StressText.STRESS_UNSEEN_RUN.of()));
         }
         return all;
+    }
+
+    private Message oneDomain(TestBed bed) {
+        return fleet.files().diagnostics().stream()
+                .filter(warning -> warning.code() == DiagnosticCode.DOMAIN_COLUMN_UNREAD)
+                .filter(warning -> bed.members().stream().anyMatch(warning::concerns))
+                .findFirst()
+                .map(warning -> StressText.STRESS_ONE_DOMAIN_DESPITE_COLUMN.of(
+                        warning.arguments().get("heading"), warning.messages().get("domains")))
+                .orElseGet(StressText.STRESS_ONE_DOMAIN::of);
     }
 
     /// One controller or replica is enough by its nature.

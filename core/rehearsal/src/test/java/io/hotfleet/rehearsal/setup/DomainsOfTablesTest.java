@@ -150,6 +150,31 @@ class DomainsOfTablesTest {
                 .isTrue();
     }
 
+    @Test
+    void aVerdictThatAssumesOneDomainNamesTheUnreadColumnThatContradictsIt() {
+        String table =
+                "Name,OS,Role,Dominio\n" + rows(CONTROLLERS.stream(), "%s,Windows Server 2019,Domain controller,%s");
+        Source unanswered = Setups.source("servers.csv", table);
+        Fleet fleet = Setups.fleet(ANSWERS.propose(List.of(unanswered), Setups.context(Optional.empty())), unanswered);
+
+        assertThat(subject(stress(fleet), "domain-controllers").assumes())
+                .anySatisfy(assumed -> assertThat(assumed.toString())
+                        .contains("one-domain", "\"Dominio\" has lab.example, north.example, south.example"));
+        assertThat(fleet.diagnostics()).anyMatch(warning -> warning.code() == DiagnosticCode.DOMAIN_COLUMN_UNREAD);
+        assertThat(setUp(unanswered).diagnostics())
+                .noneMatch(warning -> warning.code() == DiagnosticCode.DOMAIN_COLUMN_UNREAD);
+    }
+
+    @Test
+    void theNamesOfHostsAreNoUnreadDomains() {
+        String table = "Name,OS,Role,Carrier\n"
+                + rows(CONTROLLERS.stream(), "%1$s,Windows Server 2019,Domain controller,%3$s1.corp.example");
+
+        assertThat(FleetReader.read(List.of(Setups.source("servers.csv", table)))
+                        .diagnostics())
+                .noneMatch(warning -> warning.code() == DiagnosticCode.DOMAIN_COLUMN_UNREAD);
+    }
+
     private static void assertVerdicts(StressReport report) {
         assertThat(report.subjects()).extracting(StressReport.Subject::name).containsExactly(NORTH, SOUTH);
         assertThat(subject(report, NORTH).failsWithoutPatching()).isTrue();

@@ -242,6 +242,39 @@ class ProposalsByCellsTest {
     }
 
     @Test
+    void copiesAreCountedAndRowsThatMayBeTwoServersAreDoubtful() {
+        SetupProposal proposal = accepted("""
+                Name,OS,IP
+                app01,Windows Server 2019,10.0.0.1
+                app01,Windows Server 2019,10.0.0.1
+                fs01,Windows Server 2019,10.0.0.2
+                fs01,Windows Server 2019,10.0.1.2
+                """);
+
+        assertThat(proposal.fleetFile()).isNull();
+        assertThat(proposal.mapping().tables()).singleElement().satisfies(table -> {
+            assertThat(table.repeatedRows()).isEqualTo(1);
+            assertThat(table.rows())
+                    .filteredOn(row -> row.outcome() == TableMapping.Outcome.DOUBTFUL)
+                    .map(TableMapping.Row::number)
+                    .containsExactly(4, 5);
+        });
+    }
+
+    @Test
+    void aRowIsShownAsLeftOutAlthoughItsNamesakeStays() {
+        SetupProposal proposal = accepted("""
+                Name,OS,Domain
+                fs01,Windows Server 2019,corp.example
+                fs01,Ubuntu 24.04,plant.example
+                """);
+
+        assertThat(proposal.mapping().tables().getFirst().rows())
+                .map(row -> row.number() + " " + row.outcome())
+                .containsExactlyInAnyOrder("2 READ", "3 LEFT_OUT");
+    }
+
+    @Test
     void flatJsonListIsATable() {
         Source list = Setups.source("servers.json", """
                 [{"Equipo": "app01", "Sistema": "Windows Server 2019", "Window": "Sat 22:00-04:00"},

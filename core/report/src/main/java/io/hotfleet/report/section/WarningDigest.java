@@ -3,6 +3,8 @@ package io.hotfleet.report.section;
 import static io.hotfleet.report.wording.Language.tr;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Sentence;
 import io.hotfleet.report.wording.Words;
@@ -27,6 +29,7 @@ public record WarningDigest(List<String> lines, boolean complete) {
     private static final int LINES_MAX = 3;
 
     private static final int SUBJECTS_MAX = 5;
+    private static final int LEFT_OUT_MAX = 3;
     private static final String ID = "warnings";
 
     /// The arguments that say what a warning is about, in order of preference.
@@ -34,32 +37,69 @@ public record WarningDigest(List<String> lines, boolean complete) {
 
     /// The warnings of one kind.
     ///
-    /// @param subjects what only those after the first are about
-    private record Alike(Harm harm, List<Sentence> sentences, List<String> subjects) {
-        static Alike of(List<Diagnostic> kind) {
-            List<String> named =
-                    WarningDigest.subjects(kind.getFirst()).limit(SUBJECTS_MAX).toList();
-            return new Alike(
-                    Harm.of(kind.getFirst()),
-                    Language.warningSentences(List.of(), kind),
-                    kind.stream()
-                            .skip(1)
-                            .flatMap(WarningDigest::subjects)
-                            .filter(subject -> !named.contains(subject))
-                            .distinct()
-                            .toList());
+    /// @param further the warnings that the line does not state in full
+    private record Alike(Harm harm, Sentence line, List<Sentence> further, int count) {
+        static Alike of(Sentence uncoded) {
+            return new Alike(Harm.UNRATED, uncoded, List.of(), 1);
         }
 
-        Sentence line() {
+        static Alike of(List<Diagnostic> kind) {
+            List<Sentence> all = Language.warningSentences(List.of(), kind);
+            Harm harm = Harm.of(kind.getFirst());
+            if (isLeftOut(kind.getFirst())
+                    && kind.stream().map(WarningDigest::kind).distinct().count() > 1) {
+                return new Alike(harm, leftOut(kind), all, all.size());
+            }
+            return new Alike(harm, line(kind, all), all.subList(1, all.size()), all.size());
+        }
+
+        private static Sentence line(List<Diagnostic> kind, List<Sentence> sentences) {
+            List<String> named = subjects(kind.getFirst()).limit(SUBJECTS_MAX).toList();
+            List<String> others = kind.stream()
+                    .skip(1)
+                    .flatMap(WarningDigest::subjects)
+                    .filter(subject -> !named.contains(subject))
+                    .distinct()
+                    .toList();
             Sentence first = sentences.getFirst();
             String count = Words.count(sentences.size() - 1);
-            String more = subjects.isEmpty()
+            String more = others.isEmpty()
                     ? tr("(and %s more like this)", count)
-                    : tr("(and %s more like this: %s)", count, Words.names(subjects, SUBJECTS_MAX));
+                    : tr("(and %s more like this: %s)", count, Words.names(others, SUBJECTS_MAX));
             return sentences.size() == 1
                     ? first
                     : new Sentence(first.before(), first.english(), first.after() + " " + more);
         }
+
+        /// Such as `Left out: old-1, old-2 (Status: Retired); nt-1 (Windows Server 2008)`.
+        private static Sentence leftOut(List<Diagnostic> warnings) {
+            String shown =
+                    warnings.stream().limit(SUBJECTS_MAX).map(Alike::omission).collect(Collectors.joining("; "));
+            int hidden = warnings.size() - SUBJECTS_MAX;
+            String more = hidden > 0 ? " " + tr("(and %s more like this)", Words.count(hidden)) : "";
+            return Sentence.of(tr("Left out: %s", shown) + more);
+        }
+
+        private static String omission(Diagnostic warning) {
+            Message reason = warning.messages().get("reason");
+            String cause = reason == null
+                    ? String.join(", ", warning.arguments().values())
+                    : reason.arguments().stream().map(String::valueOf).collect(Collectors.joining(", "));
+            String machines = Words.names(warning.machines(), LEFT_OUT_MAX);
+            if (machines.isEmpty()) {
+                return cause.isEmpty() ? tr("rows without a name") : cause;
+            }
+            return cause.isEmpty() ? machines : "%s (%s)".formatted(machines, cause);
+        }
+    }
+
+    /// The rows that are left out share one line, whatever their reasons are.
+    private static boolean isLeftOut(Diagnostic warning) {
+        return warning.code() == DiagnosticCode.ROWS_LEFT_OUT || warning.code() == DiagnosticCode.PRODUCT_UNSUPPORTED;
+    }
+
+    private static List<?> kind(Diagnostic warning) {
+        return List.of(warning.code(), warning.arguments().getOrDefault(distinction(warning), ""));
     }
 
     /// The argument in which warnings with one code must agree to share a line.
@@ -85,7 +125,7 @@ public record WarningDigest(List<String> lines, boolean complete) {
             if (kind.harm().isAlwaysShown() || lines.size() < LINES_MAX || kinds.size() == lines.size() + 1) {
                 lines.add(kind.line().text());
             } else {
-                omitted += kind.sentences().size();
+                omitted += kind.count();
             }
         }
         if (omitted > 0) {
@@ -93,7 +133,7 @@ public record WarningDigest(List<String> lines, boolean complete) {
         }
         return new WarningDigest(
                 lines,
-                omitted == 0 && kinds.stream().allMatch(kind -> kind.sentences().size() == 1));
+                omitted == 0 && kinds.stream().allMatch(kind -> kind.further().isEmpty()));
     }
 
     private static List<Alike> kinds(
@@ -101,11 +141,8 @@ public record WarningDigest(List<String> lines, boolean complete) {
         Map<List<?>, List<Diagnostic>> coded = diagnostics.stream()
                 .filter(included)
                 .collect(Collectors.groupingBy(
-                        one -> List.of(one.code(), one.arguments().getOrDefault(distinction(one), "")),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        Stream<Alike> uncoded =
-                Language.uncoded(english, diagnostics).map(text -> new Alike(Harm.UNRATED, List.of(text), List.of()));
+                        one -> isLeftOut(one) ? List.of() : kind(one), LinkedHashMap::new, Collectors.toList()));
+        Stream<Alike> uncoded = Language.uncoded(english, diagnostics).map(Alike::of);
         return Stream.concat(uncoded, coded.values().stream().map(Alike::of))
                 .sorted(Comparator.comparing(Alike::harm))
                 .toList();
@@ -140,9 +177,8 @@ public record WarningDigest(List<String> lines, boolean complete) {
     public static List<Section> onPage(
             List<Section> sections, List<String> english, List<Diagnostic> diagnostics, boolean alerted) {
         List<Alike> kinds = kinds(english, diagnostics, one -> !alerted || !one.comesFirst());
-        List<Sentence> others = kinds.stream()
-                .flatMap(kind -> kind.sentences().stream().skip(1))
-                .toList();
+        List<Sentence> others =
+                kinds.stream().flatMap(kind -> kind.further().stream()).toList();
         Section ranked = Section.of(
                         ID,
                         tr("Warnings"),

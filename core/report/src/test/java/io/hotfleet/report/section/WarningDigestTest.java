@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.report.wording.Language;
 import java.util.Collections;
 import java.util.List;
@@ -79,12 +80,24 @@ class WarningDigestTest {
     }
 
     @Test
-    void rowsThatAreLeftOutForDifferentReasonsStayApart() {
+    void rowsThatAreLeftOutShareOneLineWithTheirReasons() {
         List<Diagnostic> rows = List.of(
-                Diagnostic.of(DiagnosticCode.ROWS_LEFT_OUT, "Retired").about("a"),
-                Diagnostic.of(DiagnosticCode.ROWS_LEFT_OUT, "Manual").about("b"));
+                Diagnostic.of(DiagnosticCode.ROWS_LEFT_OUT, SetupText.CELL_LEFT_OUT.of("Status: Retired"))
+                        .about(List.of("a", "b")),
+                Diagnostic.of(DiagnosticCode.ROWS_LEFT_OUT, SetupText.MACHINES_LEFT_OUT.of())
+                        .about("c"),
+                Diagnostic.of(DiagnosticCode.PRODUCT_UNSUPPORTED, "Windows Server 2008")
+                        .about("d"));
 
-        assertThat(digest(rows).lines()).containsExactlyInAnyOrder("Retired: a", "Manual: b");
+        assertThat(digest(rows))
+                .isEqualTo(new WarningDigest(
+                        List.of("Left out: a, b (Status: Retired); c; d (Windows Server 2008)"), false));
+        assertThat(Language.DE.render(() -> digest(rows)).lines())
+                .singleElement()
+                .asString()
+                .startsWith("Ausgelassen: a, b");
+        assertThat(digest(rows.subList(0, 1)).lines())
+                .containsExactly(rows.getFirst().message());
     }
 
     @Test
