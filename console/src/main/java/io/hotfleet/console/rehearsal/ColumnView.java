@@ -6,6 +6,7 @@ import io.hotfleet.domain.apply.TableMapping.Origin;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableAnswers;
+import io.hotfleet.domain.fleet.TableEdit;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.Message;
 import java.util.List;
@@ -109,15 +110,15 @@ public record ColumnView(
     /// The answers that give the column this meaning instead of its present one, one on each line.
     public String choice(String meaning) {
         String chosen = TableAnswers.column(column.heading(), meaning);
-        String present = TableAnswers.column(column.heading(), column.meaning());
+        TableEdit.OfColumn later = new TableEdit.OfColumn(meaning, column.heading());
+        TableEdit.OfColumn present = new TableEdit.OfColumn(column.meaning(), column.heading());
         // A heading such as "Cluster" would otherwise still be read as what it says. Environments make the rings.
-        boolean switchesOff = !meaning.isEmpty()
-                && ColumnUse.in(chosen)
-                        .filter(use -> use != ColumnUse.ENVIRONMENT)
-                        .isPresent()
-                && ColumnUse.in(present).isEmpty()
-                && column.origin() != Origin.EXPORT
-                && !TableAnswers.addsTo(chosen, present);
+        boolean switchesOff =
+                later.use().filter(use -> use != ColumnUse.ENVIRONMENT).isPresent()
+                        && !column.meaning().isEmpty()
+                        && present.use().isEmpty()
+                        && column.origin() != Origin.EXPORT
+                        && !later.addsTo(present);
         return switchesOff ? column.meaning() + "=\n" + chosen : chosen;
     }
 

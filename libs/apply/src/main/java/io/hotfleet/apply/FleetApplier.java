@@ -17,6 +17,7 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.GroupAnswers;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableEdit;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.domain.time.PatchTuesday;
@@ -86,7 +87,7 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
         List<String> choices = Source.choices(request.files());
         if (!choices.contains(TableChoices.OPTIONAL)) {
             GroupProposal.requireAccepted(
-                    GroupAnswers.among(choices),
+                    GroupAnswers.among(TableEdit.parse(choices)),
                     files.groups(),
                     files.provenance().proposedGroups());
         }

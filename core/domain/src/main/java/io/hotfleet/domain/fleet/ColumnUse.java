@@ -49,16 +49,15 @@ public enum ColumnUse {
         this.label = label;
     }
 
-    public static Optional<ColumnUse> in(String mapping) {
+    /// The use with this label, in any case.
+    public static Optional<ColumnUse> named(String label) {
         return Stream.of(values())
-                .filter(use -> mapping.regionMatches(true, 0, use.of(""), 0, use.label.length() + 1))
+                .filter(use -> use.label.equalsIgnoreCase(label))
                 .findAny();
     }
 
-    /// Whether a heading can have both mappings, like a column of roles that also mentions clusters.
-    public static boolean canCombine(String one, String other) {
-        List<ColumnUse> uses =
-                Stream.of(one, other).flatMap(mapping -> in(mapping).stream()).toList();
+    /// @param uses those among two meanings of one heading
+    static boolean canCombine(List<ColumnUse> uses) {
         if (uses.stream().filter(ColumnUse::onlyDescribes).count() == 1) {
             return !uses.contains(IGNORE);
         }

@@ -5,9 +5,11 @@ import io.hotfleet.windows.HostName;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +42,12 @@ public record GroupAnswers(List<String> accepted, List<String> declined) {
         return tables == null || tables.proposals() == null ? NONE : tables.proposals();
     }
 
-    /// The answers among a request's `columns`.
-    public static GroupAnswers among(List<String> choices) {
-        return new GroupAnswers(after(ACCEPT, choices), after(DECLINE, choices));
+    public static GroupAnswers among(List<TableEdit> edits) {
+        Map<Boolean, List<String>> byAnswer = TableEdit.among(edits, TableEdit.OfProposal.class).stream()
+                .collect(Collectors.partitioningBy(
+                        TableEdit.OfProposal::accepted,
+                        Collectors.mapping(TableEdit.OfProposal::group, Collectors.toList())));
+        return new GroupAnswers(byAnswer.getOrDefault(true, List.of()), byAnswer.getOrDefault(false, List.of()));
     }
 
     public static GroupAnswers declining(List<String> groups) {
@@ -79,13 +84,6 @@ public record GroupAnswers(List<String> accepted, List<String> declined) {
 
     public List<String> names() {
         return Stream.concat(accepted.stream(), declined.stream()).toList();
-    }
-
-    private static List<String> after(String prefix, List<String> choices) {
-        return choices.stream()
-                .filter(choice -> choice.startsWith(prefix))
-                .map(choice -> choice.substring(prefix.length()))
-                .toList();
     }
 
     /// A request may omit a list, or have null in it, which becomes a name that validation refuses.

@@ -1,14 +1,13 @@
 package io.hotfleet.domain.fleet;
 
 import io.hotfleet.domain.Names;
-import io.hotfleet.domain.ShellCommand;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// The answers that correct a table's mapping, as a request's `columns` lists them.
+/// Writes the [TableEdit]s that a question offers or a form sends, as a request's `columns` lists them.
 @NullMarked
 public final class TableAnswers {
     /// Precedes the number of the header's row, or 0 for a table without one.
@@ -56,111 +55,50 @@ public final class TableAnswers {
         return shown.substring(0, Math.min(shown.length(), CELL_CHARS_MAX));
     }
 
-    /// `HEADING: CELL`, of an entry that has the [#VALUE_FORM].
-    public static String cellOf(String entry) {
-        return entry.substring(0, entry.lastIndexOf('=')).strip();
-    }
-
-    public static String meaningOf(String entry) {
-        return entry.substring(entry.lastIndexOf('=') + 1).strip();
-    }
-
-    /// The spelling in which a fleet stores the answer: values that are kept or left out are entries of its lists
-    /// `keep` and `leaveOut`.
-    public static String stored(String answer) {
-        if (!answer.startsWith(VALUE) || answer.lastIndexOf('=') < VALUE.length()) {
-            return answer;
-        }
-        String cell = TableChoices.CELL + cellOf(answer.substring(VALUE.length()));
-        return switch (meaningOf(answer)) {
-            case KEEP -> TableChoices.KEEP + cell;
-            case LEAVE_OUT -> TableChoices.LEAVE_OUT + cell;
-            default -> answer;
-        };
+    public static String options(List<String> answers) {
+        return answers.stream().map(TableAnswers::option).collect(Collectors.joining(" "));
     }
 
     /// The answer as an option of the command.
     public static String option(String answer) {
-        ShellCommand shell = ShellCommand.local();
-        String subject = subject(answer);
-        boolean ofCell = subject.startsWith(TableChoices.CELL);
-        return switch (kind(answer)) {
-            case VALUE -> "--value " + shell.word(subject);
-            case HEADER -> "--header-row " + subject;
-            case TableChoices.KEEP ->
-                ofCell ? option(VALUE + subject(subject) + "=" + KEEP) : "--keep " + shell.word(subject);
-            case TableChoices.LEAVE_OUT ->
-                ofCell ? option(VALUE + subject(subject) + "=" + LEAVE_OUT) : "--leave-out " + shell.word(subject);
-            default -> "--column " + shell.assignment(answer.substring(0, answer.indexOf('=')), subject);
-        };
-    }
-
-    public static String options(List<String> answers) {
-        return answers.stream().map(TableAnswers::option).collect(Collectors.joining(" "));
+        return TableEdit.parse(answer).option();
     }
 
     /// The earlier answers without those that the later ones contradict, and then the later ones, which do not replace
     /// each other.
     public static List<String> with(List<String> earlier, List<String> later) {
-        List<String> added = later.stream().map(TableAnswers::stored).toList();
-        Stream<String> others =
-                earlier.stream().filter(one -> added.stream().noneMatch(answer -> replaces(answer, one)));
-        return Stream.concat(others, added.stream()).toList();
+        List<TableEdit> added = TableEdit.parse(later);
+        Stream<TableEdit> others =
+                TableEdit.parse(earlier).stream().filter(one -> added.stream().noneMatch(edit -> replaces(edit, one)));
+        return Stream.concat(others, added.stream()).map(TableEdit::text).toList();
     }
 
-    private static boolean replaces(String later, String earlier) {
-        if (later.startsWith("cluster=") && earlier.startsWith(VALUE + subject(later) + ":")) {
-            // Choosing the column anew makes failover clusters of the cells that were only kept apart.
-            return meaningOf(earlier).equals(KEEP_APART);
-        }
-        if (!isAboutColumn(later) || !isAboutColumn(earlier)) {
+    private static boolean replaces(TableEdit later, TableEdit earlier) {
+        if (!(later instanceof TableEdit.OfColumn column)) {
             return Names.same(topic(later), topic(earlier));
         }
-        boolean sameMeaning = ColumnUse.in(later).isEmpty() && kind(later).equals(kind(earlier));
-        boolean sameHeading = !subject(later).isEmpty() && subject(later).equals(subject(earlier));
-        return sameMeaning || (sameHeading && !addsTo(later, earlier));
+        if (earlier instanceof TableEdit.OfValue value) {
+            // Choosing the column anew makes failover clusters of the cells that were only kept apart.
+            return column.meaning().equals("cluster")
+                    && value.keepsApart()
+                    && value.cell().startsWith(column.heading() + ":");
+        }
+        if (!(earlier instanceof TableEdit.OfColumn other)) {
+            return false;
+        }
+        boolean sameMeaning = column.use().isEmpty() && column.meaning().equals(other.meaning());
+        boolean sameHeading = !column.switchesOff() && column.heading().equals(other.heading());
+        return sameMeaning || (sameHeading && !column.addsTo(other));
     }
 
-    /// Whether a column is still read as before, like one of roles whose cells also mention clusters.
-    public static boolean addsTo(String later, String earlier) {
-        boolean describes = Stream.of(later, earlier)
-                .flatMap(answer -> ColumnUse.in(answer).stream())
-                .anyMatch(ColumnUse::onlyDescribes);
-        return !describes && ColumnUse.in(later).isPresent() && ColumnUse.canCombine(later, earlier);
-    }
-
-    /// What an answer is about, in the same words for all the answers that contradict it.
-    private static String topic(String answer) {
-        return switch (kind(answer)) {
-            case HEADER -> HEADER;
-            case VALUE -> TableChoices.KEEP + TableChoices.CELL + subject(withoutMeaning(answer));
-            case TableChoices.LEAVE_OUT -> TableChoices.KEEP + subject(answer);
-            default -> answer;
+    /// What an edit is about, in the same words for all the edits that contradict it.
+    private static String topic(TableEdit edit) {
+        return switch (edit) {
+            case TableEdit.OfHeader unused -> HEADER;
+            case TableEdit.OfValue value ->
+                TableSubject.Kind.CELL.of(value.cell()).kept().text();
+            case TableEdit.OfRows rows -> rows.subject().kept().text();
+            default -> edit.text();
         };
-    }
-
-    /// Whether it gives a column a meaning, or switches one off.
-    public static boolean isAboutColumn(String answer) {
-        return Stream.of(
-                        HEADER,
-                        VALUE,
-                        TableChoices.KEEP,
-                        TableChoices.LEAVE_OUT,
-                        GroupAnswers.ACCEPT,
-                        GroupAnswers.DECLINE,
-                        "choices=")
-                .noneMatch(answer::startsWith);
-    }
-
-    private static String withoutMeaning(String answer) {
-        return answer.substring(0, answer.lastIndexOf('='));
-    }
-
-    private static String kind(String answer) {
-        return answer.substring(0, answer.indexOf('=') + 1);
-    }
-
-    private static String subject(String answer) {
-        return answer.substring(answer.indexOf('=') + 1);
     }
 }

@@ -12,11 +12,12 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// How a fleet's tables are read. The fleet remembers it, so that a later table is read like the first.
+/// How a fleet's tables are read, as the section `tables` and REST spell it. The fleet remembers it, so that a later
+/// table is read like the first. A reading takes its [#edits].
 ///
 /// @param columns mappings such as `ring=Patch group`
 /// @param leaveOut `group=NAME`, `sheet=NAME`, `cell=TEXT`, `machine=NAME`, or [#AUTO]
-/// @param keep what [#AUTO] must not leave out, or an entry that [#isReading]
+/// @param keep what [#AUTO] must not leave out, or a subject that [TableSubject#isReading]
 /// @param values what cells mean, such as `OS: W2K19=Windows Server 2019`
 /// @param rings the first entry that matches a row decides its ring
 /// @param proposals absent until a proposed group is accepted or declined
@@ -32,27 +33,15 @@ public record TableChoices(
         @Nullable GroupAnswers proposals,
         @Nullable TableFindings found) {
     public static final int ENTRIES_MAX = 5_000;
-    /// The patch groups, sheets and cells which say that they get no updates, such as "Do not patch".
     public static final String AUTO = "auto";
 
     public static final String GROUP = "group=";
     public static final String SHEET = "sheet=";
     /// A cell that exempts its row, after its heading, as in `cell=Status: Decommissioned`.
     public static final String CELL = "cell=";
-    /// To keep it says that a row of Server 2022 without an edition is not of the Azure Edition.
     public static final String PLAIN_2022 = "product=windows-server-2022";
 
-    /// To keep it accepts the products that an export only suggests, such as the configured system of a virtual
-    /// machine.
     public static final String SUGGESTED_PRODUCTS = "product=suggested";
-
-    /// Precedes a heading that is mapped as a window, ring or cluster of a tool's export. A reading adds it.
-    /// Without it,
-    /// a remembered mapping is that of a plain table, on whose machines and names the fleet depends.
-    public static final String EXPORT = "export=";
-
-    /// Precedes a heading. Its table is a plain one, even if it has the other headings of a tool's export.
-    public static final String PLAIN_TABLE = "table=";
 
     public static final String MACHINE = "machine=";
     public static final Pattern ENTRY = Pattern.compile("auto|" + PLAIN_2022 + "|" + SUGGESTED_PRODUCTS
@@ -64,9 +53,7 @@ public record TableChoices(
     /// A request sends its choices among the mappings of its columns, such as `leaveOut=group=Manual`.
     public static final String LEAVE_OUT = "leaveOut=";
     public static final String KEEP = "keep=";
-    /// The choices were made for an earlier upload, so it is no error if one matches nothing.
     public static final String OPTIONAL = "choices=optional";
-    /// The table was made by a program. Nothing that the fleet remembers applies to it, and nothing is remembered.
     public static final String ONLY = "choices=only";
 
     /// Puts rows into another ring than the one that their patch group names, so that no ring delays a window.
@@ -94,9 +81,39 @@ public record TableChoices(
         this(columns, leaveOut, keep, List.of(), rings, null, null);
     }
 
-    /// Whether an entry of `keep` says how to read a table, and names no rows.
-    public static boolean isReading(String entry) {
-        return Stream.of(PLAIN_2022, SUGGESTED_PRODUCTS, EXPORT, PLAIN_TABLE).anyMatch(entry::startsWith);
+    /// The choices that these edits make. Those of one request are not among them.
+    public static TableChoices of(List<TableEdit> edits, List<OtherRing> rings) {
+        List<TableEdit.OfRows> rows = TableEdit.among(edits, TableEdit.OfRows.class);
+        return new TableChoices(
+                edits.stream()
+                        .filter(edit -> edit instanceof TableEdit.OfColumn || edit instanceof TableEdit.OfHeader)
+                        .map(TableEdit::text)
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                subjects(rows.stream().filter(TableEdit.OfRows::leftOut)),
+                subjects(rows.stream().filter(edit -> !edit.leftOut())),
+                TableEdit.among(edits, TableEdit.OfValue.class).stream()
+                        .map(TableEdit.OfValue::entry)
+                        .toList(),
+                rings,
+                GroupAnswers.among(edits),
+                null);
+    }
+
+    private static List<String> subjects(Stream<TableEdit.OfRows> edits) {
+        return edits.map(edit -> edit.subject().text()).distinct().sorted().toList();
+    }
+
+    public List<TableEdit> edits() {
+        Stream<String> ofRows = Stream.of(
+                        leaveOut.stream().map(LEAVE_OUT::concat),
+                        keep.stream().map(KEEP::concat),
+                        values.stream().map(TableAnswers.VALUE::concat),
+                        GroupAnswers.of(this).choices().stream())
+                .flatMap(texts -> texts);
+        return Stream.concat(columns.stream().map(TableEdit::ofColumn), ofRows.map(TableEdit::parse))
+                .toList();
     }
 
     /// Whether the fleet is made from tables. An open question or an answer about a group does not make it one.

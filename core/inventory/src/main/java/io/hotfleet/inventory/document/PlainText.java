@@ -21,6 +21,8 @@ public final class PlainText {
     private static final int SIXTEEN = 16;
     private static final char LAST_OF_ASCII = 0x7e;
 
+    private static final Pattern DASH = Pattern.compile("(?i)[-–—]+|n/a");
+
     private PlainText() {}
 
     /// Without spaces at its ends, and with ordinary ones between its words: a no-break space looks the same.
@@ -109,5 +111,10 @@ public final class PlainText {
     /// A build or a revision without the thousands separator of a spreadsheet; any other text stays as it is.
     public static String ungrouped(String text) {
         return text == null || !GROUPED.matcher(text).matches() ? text : text.replaceAll("[^0-9]", "");
+    }
+
+    /// Whether the cell only says that its row has no such thing, like a cluster or a window.
+    public static boolean isDash(String text) {
+        return text.length() <= 3 && DASH.matcher(text).matches();
     }
 }

@@ -1,6 +1,8 @@
 package io.hotfleet.inventory.mapping;
 
 import io.hotfleet.domain.fleet.TableAnswers;
+import io.hotfleet.domain.fleet.TableEdit.OfValue;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.merge.TableSelection;
@@ -19,7 +21,7 @@ public final class CellAnswers {
     private final TableSelection selection;
 
     /// For each column that has an answer, the meanings of the cells that it has had so far.
-    private final Map<Integer, Map<String, Optional<String>>> meanings = new HashMap<>();
+    private final Map<Integer, Map<String, Optional<OfValue>>> meanings = new HashMap<>();
 
     public CellAnswers(List<String> header, TableSelection selection) {
         this.header = header;
@@ -31,8 +33,8 @@ public final class CellAnswers {
         }
     }
 
-    public Optional<String> meaning(int index, String cell) {
-        Map<String, Optional<String>> known = meanings.get(index);
+    public Optional<OfValue> meaning(int index, String cell) {
+        Map<String, Optional<OfValue>> known = meanings.get(index);
         if (known == null) {
             return Optional.empty();
         }
@@ -44,12 +46,15 @@ public final class CellAnswers {
 
     /// Whether the cell names a doubtful cluster. Such a cell stays as it is.
     public boolean keepsApart(int index, String cell) {
-        return meaning(index, cell).filter(TableAnswers.KEEP_APART::equals).isPresent();
+        return meaning(index, cell).filter(OfValue::keepsApart).isPresent();
     }
 
     /// The text that is read in place of the cell.
     public String applyTo(int index, String cell) {
-        return keepsApart(index, cell) ? cell : meaning(index, cell).orElse(cell);
+        return meaning(index, cell)
+                .filter(edit -> !edit.keepsApart())
+                .map(OfValue::meaning)
+                .orElse(cell);
     }
 
     public List<Line> applyTo(List<Line> lines) {
@@ -77,8 +82,7 @@ public final class CellAnswers {
         return TableAnswers.cell(PlainText.of(heading), PlainText.of(cell));
     }
 
-    /// Whether an answer leaves out the rows with some cell of this column.
-    public boolean leavesOutRows(int index) {
-        return selection.leavesOutCellsUnder(header.get(index));
+    public static TableSubject subject(String heading, String cell) {
+        return TableSubject.Kind.CELL.of(named(heading, cell));
     }
 }

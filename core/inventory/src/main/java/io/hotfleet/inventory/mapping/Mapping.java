@@ -34,11 +34,11 @@ public final class Mapping {
     private final List<MappedColumn> columns;
     private final Optional<ToolExport> tool;
     private final Set<Shape> shape;
-    private final CellAnswers values;
+    private final ValueMapping values;
     private final Map<Meaning, List<Integer>> positions = new LinkedHashMap<>();
     private final Map<Column, Integer> singleColumns = new LinkedHashMap<>();
 
-    public Mapping(List<MappedColumn> columns, Optional<ToolExport> tool, Set<Shape> shape, CellAnswers values) {
+    public Mapping(List<MappedColumn> columns, Optional<ToolExport> tool, Set<Shape> shape, ValueMapping values) {
         this.columns = List.copyOf(columns);
         this.tool = tool;
         this.shape = Set.copyOf(shape);
@@ -72,7 +72,7 @@ public final class Mapping {
         return shape;
     }
 
-    public CellAnswers values() {
+    public ValueMapping values() {
         return values;
     }
 

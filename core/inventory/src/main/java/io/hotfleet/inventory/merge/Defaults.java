@@ -2,6 +2,7 @@ package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
+import io.hotfleet.domain.fleet.TableEdit;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.fact.Passing;
@@ -34,13 +35,9 @@ final class Defaults {
     /// @param selection has the request's answers about hotpatching; that for all machines yields to the files'
     Defaults(List<InventoryFile> files, TableSelection selection, OmittedFacts omitted) {
         this.assumesFacts = omitted != OmittedFacts.UNKNOWN;
-        this.answer = selection.hotpatching().orElse(omitted == OmittedFacts.PASS ? HotpatchAnswer.YES : null);
-        for (HotpatchAnswer each : HotpatchAnswer.values()) {
-            String prefix = each.choiceFor("");
-            selection.given().stream()
-                    .filter(choice -> choice.startsWith(prefix))
-                    .forEach(choice -> byMachine.put(choice.substring(prefix.length()), each));
-        }
+        TableEdit.among(selection.given(), TableEdit.OfHotpatching.class)
+                .forEach(edit -> byMachine.put(edit.machine(), edit.answer()));
+        this.answer = byMachine.getOrDefault("", omitted == OmittedFacts.PASS ? HotpatchAnswer.YES : null);
         fleetFiles = files.stream()
                 .filter(file -> file.kind == InventoryFile.Kind.FLEET_FILE)
                 .toList();

@@ -15,6 +15,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.TableFindings;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.InputText;
@@ -119,8 +120,7 @@ public final class Merge {
     /// @param live returns the policy of the live fleet, given the name in the files
     public Fleet fleet(Function<String, Policy> live, boolean prunes) {
         findsLines = true;
-        boolean remembers =
-                !tables.equals(TableChoices.NONE) && !selection.given().contains(TableChoices.ONLY);
+        boolean remembers = !tables.equals(TableChoices.NONE) && !selection.isIsolated();
         DeclaredPolicy stated = remembers ? statedPolicy().with(PolicySetting.TABLES, tables) : statedPolicy();
         return fleet(strict, stated, live.apply(name(files)), prunes);
     }
@@ -197,7 +197,7 @@ public final class Merge {
         }
         GroupProposals candidates =
                 new GroupProposals(files, described, lookup, GroupAnswers.of(tables), groupNames, assumptions());
-        boolean proposes = !selection.given().contains(TableChoices.ONLY);
+        boolean proposes = !selection.isIsolated();
         List<GroupProposal> proposals =
                 files.stream().anyMatch(file -> !file.isFleetFile()) && (proposes || candidates.mayAddGroups())
                         ? candidates.among(groups, policy.appliedTo(live, DeclaredPolicy.NONE), patchGroups)
@@ -214,7 +214,7 @@ public final class Merge {
         services.unknown(Objects.requireNonNullElse(stated.allowOutages(), List.of()))
                 .forEach(conflicts::add);
         files.forEach(file -> askAboutPlacements(file, services));
-        if (!selection.given().contains(TableChoices.ONLY)) {
+        if (!selection.isIsolated()) {
             policy = new FindingsMerge(files, described, skipped(), lookup, tables, live, prunes, conflicts::add)
                     .added(policy, patchGroups, groupNames);
         }
@@ -363,7 +363,7 @@ public final class Merge {
 
     private List<Machine> describe(ClusterMerge clusterMerge, WindowMerge windows) {
         FactMerge factMerge = new FactMerge(
-                conflicts, hearsay, files.getFirst().catalogue(), selection.keeps(TableChoices.PLAIN_2022));
+                conflicts, hearsay, files.getFirst().catalogue(), selection.keeps(TableSubject.PLAIN_2022));
         Defaults defaults = new Defaults(files, selection, omitted);
         List<Machine> result = new ArrayList<>(machines.size());
         List<String> productAssumed = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableEdit;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.TableFindings.Turn;
 import io.hotfleet.domain.fleet.TableFindings.Wait;
@@ -23,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -62,8 +62,8 @@ final class TableOrder {
 
     /// Findings with only turns and waits.
     TableFindings merged() {
-        long columns = reading.tables().columns().stream()
-                .filter(mapping -> ColumnUse.in(mapping).equals(Optional.of(ColumnUse.ORDER)) && !mapping.endsWith("="))
+        long columns = TableEdit.among(reading.tables().edits(), TableEdit.OfColumn.class).stream()
+                .filter(edit -> edit.is(ColumnUse.ORDER) && !edit.switchesOff())
                 .count();
         if (columns == 0) {
             return TableFindings.NONE;

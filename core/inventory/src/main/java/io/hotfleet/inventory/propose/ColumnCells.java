@@ -5,8 +5,8 @@ import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.document.Cells;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.read.DistinctCells;
-import io.hotfleet.inventory.read.MachineRows;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +34,7 @@ final class ColumnCells extends DistinctCells {
     /// Remembers the row for [#allByCell].
     void remember(Cells.Line line, String machine) {
         String cell = line.cell(index());
-        if (!cell.isEmpty() && !MachineRows.isDash(cell)) {
+        if (!cell.isEmpty() && !PlainText.isDash(cell)) {
             allByCell
                     .computeIfAbsent(values().contains(cell) ? cell : "", absent -> new ArrayList<>())
                     .add(machine);

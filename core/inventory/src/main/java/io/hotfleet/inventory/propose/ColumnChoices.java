@@ -6,6 +6,9 @@ import io.hotfleet.domain.apply.TableMapping.Origin;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableEdit;
+import io.hotfleet.domain.fleet.TableEdit.OfColumn;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.Headings;
@@ -19,12 +22,13 @@ import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.windows.FileName;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -43,18 +47,16 @@ public final class ColumnChoices implements GridFile.Hints {
     private static final Pattern PATCH_GROUPS = Pattern.compile(
             "(patch(ing)?|update|wsus|deployment|rollout|wartungs)(group|grp|gruppe|ring|wave|welle|phase)|ring|wave|welle");
 
-    private final List<String> mappings;
+    private final List<TableEdit> edits;
     private final TableSelection selection;
     private final Set<Column> required;
     private final Map<Column, String> headings;
     private final List<String> nameHeadings;
     private final Map<ColumnUse, List<String>> uses = new EnumMap<>(ColumnUse.class);
-
     /// The given uses, and one of several mappings of the names, whose heading no table has had yet.
-    private final List<String> unusedAnswers;
-
-    /// Who gave the answers that are not the user's.
-    private Map<String, Origin> authors = Map.of();
+    private final List<OfColumn> unusedAnswers;
+    /// Who made the edits that are not the user's.
+    private Map<TableEdit, Origin> authors = Map.of();
 
     private final Set<Column> found = new HashSet<>();
     private final Set<Column> seen = new HashSet<>();
@@ -64,52 +66,62 @@ public final class ColumnChoices implements GridFile.Hints {
     ///
     /// @throws InvalidInput if one is not of the form `COLUMN=HEADING`
     public static ColumnChoices of(List<Source> sources) {
-        List<String> given = TableSelection.mappings(Source.choices(sources));
+        List<TableEdit> given = ofColumns(TableSelection.valid(Source.choices(sources)));
         return new ColumnChoices(given, given, TableSelection.none());
     }
 
     /// The given mappings, and the remembered ones whose column and heading they do not mention.
     public static ColumnChoices of(TableSelection selection) {
-        List<String> given = TableSelection.mappings(selection.given());
-        Set<Column> chosen = parse(given).keySet();
-        Stream<String> remembered = selection.remembered().columns().stream()
-                .filter(earlier ->
-                        Collections.disjoint(chosen, parse(List.of(earlier)).keySet())
-                                && given.stream().noneMatch(later -> replaces(later, earlier)));
+        List<TableEdit> given = ofColumns(selection.given());
+        Stream<TableEdit> remembered = withoutColumnsOf(given, ofColumns(selection.remembered()))
+                .filter(earlier -> given.stream().noneMatch(later -> replaces(later, earlier)));
         return new ColumnChoices(
-                Stream.concat(remembered, given.stream()).distinct().sorted().toList(),
-                selection.given().contains(TableChoices.OPTIONAL) ? List.of() : given,
+                Stream.concat(remembered, given.stream())
+                        .distinct()
+                        .sorted(Comparator.comparing(TableEdit::text))
+                        .toList(),
+                ofColumns(selection.required()),
                 selection);
     }
 
-    private static boolean replaces(String later, String earlier) {
-        if (later.startsWith(TableAnswers.HEADER) || earlier.startsWith(TableAnswers.HEADER)) {
-            return later.startsWith(TableAnswers.HEADER) && earlier.startsWith(TableAnswers.HEADER);
+    /// Those about a column or the header, and the malformed ones, so that they are refused.
+    private static List<TableEdit> ofColumns(List<TableEdit> edits) {
+        return edits.stream()
+                .filter(edit -> edit instanceof OfColumn
+                        || edit instanceof TableEdit.OfHeader
+                        || edit instanceof TableEdit.Malformed)
+                .toList();
+    }
+
+    private static Stream<TableEdit> withoutColumnsOf(List<TableEdit> later, List<TableEdit> earlier) {
+        Set<Column> chosen = headings(later).keySet();
+        return earlier.stream()
+                .filter(edit ->
+                        Collections.disjoint(chosen, headings(List.of(edit)).keySet()));
+    }
+
+    private static boolean replaces(TableEdit later, TableEdit earlier) {
+        if (later instanceof OfColumn one && earlier instanceof OfColumn other) {
+            boolean sameUse = one.use().isPresent() && one.use().equals(other.use());
+            return (sameUse && one.switchesOff()) || (same(one.heading(), other.heading()) && !one.combinesWith(other));
         }
-        boolean sameUse = ColumnUse.in(later).isPresent() && ColumnUse.in(later).equals(ColumnUse.in(earlier));
-        return (sameUse && heading(later).isEmpty())
-                || (same(heading(later), heading(earlier)) && !ColumnUse.canCombine(later, earlier));
+        return later instanceof TableEdit.OfHeader && earlier instanceof TableEdit.OfHeader;
     }
 
     /// These choices with further mappings, to try them out.
-    ColumnChoices with(List<String> more) {
-        Set<Column> replaced = parse(more).keySet();
-        Stream<String> others = mappings.stream()
-                .filter(one ->
-                        Collections.disjoint(replaced, parse(List.of(one)).keySet()));
-        return new ColumnChoices(Stream.concat(others, more.stream()).toList(), List.of(), selection);
+    ColumnChoices with(List<String> mappings) {
+        List<TableEdit> more = TableEdit.parse(mappings);
+        return new ColumnChoices(
+                Stream.concat(withoutColumnsOf(more, edits), more.stream()).toList(), List.of(), selection);
     }
 
-    private static String heading(String mapping) {
-        return mapping.substring(mapping.indexOf('=') + 1).strip();
+    /// Those of the columns and the header.
+    public List<TableEdit> edits() {
+        return edits;
     }
 
     public static boolean namesPatchGroups(String heading) {
         return PATCH_GROUPS.matcher(Headings.key(heading)).matches();
-    }
-
-    public List<String> mappings() {
-        return mappings;
     }
 
     public List<String> mappingsOfNames() {
@@ -122,13 +134,20 @@ public final class ColumnChoices implements GridFile.Hints {
     /// mapping from a plain table, on whose machines and names it depends.
     boolean keepsExport(Column column) {
         String heading = headings.getOrDefault(column, "");
-        return selection.kept(TableChoices.EXPORT).stream().anyMatch(kept -> same(kept, heading))
-                || selection.remembered().columns().stream()
-                        .noneMatch(earlier -> isOf(earlier, column) && same(heading(earlier), heading));
+        return isOfExport(heading) || rememberedHeadings(column).noneMatch(earlier -> same(earlier, heading));
     }
 
-    private static boolean isOf(String mapping, Column column) {
-        return parse(List.of(mapping)).containsKey(column);
+    private boolean isOfExport(String heading) {
+        return selection.kept(TableSubject.Kind.EXPORT).stream().anyMatch(kept -> same(kept, heading));
+    }
+
+    private Stream<String> rememberedHeadings(Column column) {
+        return ofColumn(selection.remembered(), column).map(OfColumn::heading).filter(heading -> !heading.isEmpty());
+    }
+
+    private static Stream<OfColumn> ofColumn(List<TableEdit> edits, Column column) {
+        return TableEdit.among(edits, OfColumn.class).stream()
+                .filter(edit -> edit.use().isEmpty() && column(edit.meaning()).equals(column));
     }
 
     /// Records that the mapped columns of this header have scheduled the machines of an export.
@@ -140,31 +159,28 @@ public final class ColumnChoices implements GridFile.Hints {
         }
     }
 
-    /// What the fleet must remember under `keep`, so that later readings tell its exports from its plain tables.
-    public List<String> kindsOfTables() {
-        List<String> entries = new ArrayList<>();
+    /// What the fleet must remember, so that later readings tell its exports from its plain tables.
+    public List<TableEdit> kindsOfTables() {
+        List<TableEdit> kinds = new ArrayList<>();
         for (Column column : ofExports) {
             String heading = headings.getOrDefault(column, "");
-            entries.add(TableChoices.EXPORT + oneLine(heading));
+            kinds.add(TableSubject.Kind.EXPORT.of(oneLine(heading)).kept());
             // A column has one mapping, so this one may have replaced that of a plain table.
-            selection.remembered().columns().stream()
-                    .filter(earlier -> isOf(earlier, column))
-                    .map(ColumnChoices::heading)
-                    .filter(earlier -> !earlier.isEmpty() && !same(earlier, heading))
-                    .filter(earlier ->
-                            selection.kept(TableChoices.EXPORT).stream().noneMatch(kept -> same(kept, earlier)))
-                    .forEach(earlier -> entries.add(TableChoices.PLAIN_TABLE + oneLine(earlier)));
+            rememberedHeadings(column)
+                    .filter(earlier -> !same(earlier, heading) && !isOfExport(earlier))
+                    .forEach(earlier -> kinds.add(
+                            TableSubject.Kind.PLAIN_TABLE.of(oneLine(earlier)).kept()));
         }
-        return entries;
+        return kinds;
     }
 
     private static String oneLine(String heading) {
         return heading.replaceAll("\\s+", " ");
     }
 
-    /// Whether the heading is one of a [TableChoices#PLAIN_TABLE].
+    /// Whether the heading is one of a [TableSubject.Kind#PLAIN_TABLE].
     boolean keepsPlainTable(String heading) {
-        return selection.kept(TableChoices.PLAIN_TABLE).stream().anyMatch(kept -> same(kept, heading));
+        return selection.kept(TableSubject.Kind.PLAIN_TABLE).stream().anyMatch(kept -> same(kept, heading));
     }
 
     /// Whether the column is mapped or switched off.
@@ -174,88 +190,67 @@ public final class ColumnChoices implements GridFile.Hints {
 
     /// @throws InvalidInput if one is not of the form `COLUMN=HEADING`
     public static void validate(List<String> mappings) {
-        parse(TableSelection.mappings(mappings));
+        headings(ofColumns(TableSelection.valid(mappings)));
     }
 
     /// Why a fleet cannot remember these mappings.
-    public static Optional<String> fault(List<String> mappings) {
+    public static Optional<String> fault(TableChoices remembered) {
         try {
-            parse(mappings);
+            headings(ofColumns(remembered.edits()));
             return Optional.empty();
         } catch (InvalidInput e) {
             return Optional.of(e.violations().getFirst().detail());
         }
     }
 
-    private ColumnChoices(List<String> mappings, List<String> required, TableSelection selection) {
+    private ColumnChoices(List<TableEdit> edits, List<TableEdit> required, TableSelection selection) {
         this.selection = selection;
-        this.mappings = mappings;
-        this.required = parse(required).keySet();
-        this.headings = parse(mappings);
-        this.nameHeadings = mappings.stream()
-                .filter(ColumnChoices::isOfNames)
-                .map(ColumnChoices::heading)
+        this.edits = edits;
+        this.required = headings(required).keySet();
+        this.headings = headings(edits);
+        this.nameHeadings = ofColumn(edits, Column.Other.NAME)
+                .map(OfColumn::heading)
                 .filter(heading -> !heading.isEmpty())
                 .distinct()
                 .toList();
-        mappings.forEach(
-                mapping -> ColumnUse.in(mapping).ifPresent(use -> uses.computeIfAbsent(use, unused -> new ArrayList<>())
-                        .add(heading(mapping))));
-        this.unusedAnswers = new ArrayList<>(required);
-        unusedAnswers.removeIf(mapping ->
-                heading(mapping).isEmpty() || ColumnUse.in(mapping).orElse(ColumnUse.IGNORE) == ColumnUse.IGNORE);
+        for (OfColumn edit : TableEdit.among(edits, OfColumn.class)) {
+            edit.use().ifPresent(use -> uses.computeIfAbsent(use, unused -> new ArrayList<>())
+                    .add(edit.heading()));
+        }
+        this.unusedAnswers = new ArrayList<>(TableEdit.among(required, OfColumn.class));
+        unusedAnswers.removeIf(edit -> edit.switchesOff() || edit.use().isEmpty() || edit.is(ColumnUse.IGNORE));
         if (nameHeadings.size() > 1) {
-            required.stream().filter(ColumnChoices::isOfNames).forEach(unusedAnswers::add);
+            ofColumn(required, Column.Other.NAME).forEach(unusedAnswers::add);
         }
     }
 
-    private static boolean isOfNames(String mapping) {
-        return isOf(mapping, Column.Other.NAME);
-    }
-
-    private static Map<Column, String> parse(List<String> mappings) {
-        if (mappings.size() > CHOICES_MAX) {
+    /// The heading of each [Column] that the edits map.
+    ///
+    /// @throws InvalidInput if there are too many, or one is malformed, names no column or contradicts another
+    private static Map<Column, String> headings(List<TableEdit> edits) {
+        if (edits.size() > CHOICES_MAX) {
             throw invalid("has more than " + CHOICES_MAX + " mappings");
         }
         Map<Column, String> headings = new LinkedHashMap<>();
-        for (String mapping : mappings) {
-            if (ColumnUse.in(mapping).isPresent()) {
-                continue;
+        for (TableEdit edit : edits) {
+            if (edit instanceof TableEdit.Malformed malformed) {
+                throw invalid(malformed.fault());
             }
-            if (mapping.startsWith(TableAnswers.HEADER)) {
-                requireRow(heading(mapping));
-                continue;
-            }
-            int equals = mapping.indexOf('=');
-            if (equals < 0) {
-                throw invalid("\"" + mapping + "\" must have the form COLUMN=HEADING, such as name=\"Server ID\"");
-            }
-            Column column = column(mapping.substring(0, equals));
-            String earlier = headings.put(column, heading(mapping));
-            if (earlier != null
-                    && (column != Column.Other.NAME
-                            || earlier.isEmpty()
-                            || heading(mapping).isEmpty())) {
-                throw invalid("maps " + column.label() + " twice");
+            if (edit instanceof OfColumn mapping && mapping.use().isEmpty()) {
+                Column column = column(mapping.meaning());
+                String earlier = headings.put(column, mapping.heading());
+                if (earlier != null && (column != Column.Other.NAME || earlier.isEmpty() || mapping.switchesOff())) {
+                    throw invalid("maps " + column.label() + " twice");
+                }
             }
         }
         return headings;
     }
 
-    private static void requireRow(String text) {
-        Integer row = PlainText.number(text);
-        if (row == null || row < 0) {
-            throw invalid("\"" + text + "\" is not the number of a row, or 0 for a table without a header");
-        }
-    }
-
     /// The row that the user has named as the header; 0 if there is none.
     public OptionalInt headerRow() {
-        return mappings.stream()
-                .filter(mapping -> mapping.startsWith(TableAnswers.HEADER))
-                .map(mapping -> PlainText.number(heading(mapping)))
-                .filter(Objects::nonNull)
-                .mapToInt(Integer::intValue)
+        return TableEdit.among(edits, TableEdit.OfHeader.class).stream()
+                .mapToInt(TableEdit.OfHeader::row)
                 .findFirst();
     }
 
@@ -265,8 +260,7 @@ public final class ColumnChoices implements GridFile.Hints {
 
     /// Whether any answer is about the column with this heading.
     public boolean mentions(String heading) {
-        return mappings.stream()
-                        .anyMatch(mapping -> TableAnswers.isAboutColumn(mapping) && same(heading(mapping), heading))
+        return TableEdit.among(edits, OfColumn.class).stream().anyMatch(edit -> same(edit.heading(), heading))
                 || selection.explainsCellsUnder(heading)
                 || selection.leavesOutCellsUnder(heading);
     }
@@ -340,7 +334,7 @@ public final class ColumnChoices implements GridFile.Hints {
                 throw new FleetInvalid("--column maps name twice in one table: \"%s\" and \"%s\""
                         .formatted(both.getFirst(), both.getLast()));
             }
-            unusedAnswers.removeIf(mapping -> both.stream().anyMatch(used -> same(heading(mapping), used)));
+            unusedAnswers.removeIf(mapping -> both.stream().anyMatch(used -> same(mapping.heading(), used)));
         }
         int index = indexIn(header, column);
         if (index >= 0) {
@@ -410,8 +404,12 @@ public final class ColumnChoices implements GridFile.Hints {
 
     /// Like [#use], for a reader that goes on to follow it.
     Optional<ColumnUse> takeUse(String heading) {
-        unusedAnswers.removeIf(mapping -> same(heading(mapping), heading));
+        unusedAnswers.removeIf(mapping -> same(mapping.heading(), heading));
         return use(heading);
+    }
+
+    boolean isOff(ColumnUse use) {
+        return uses.getOrDefault(use, List.of()).contains("");
     }
 
     public boolean isOff(Column column) {
@@ -430,7 +428,8 @@ public final class ColumnChoices implements GridFile.Hints {
     public void requireAllUsed() {
         if (!unusedAnswers.isEmpty()) {
             throw new FleetInvalid("--column %s: no table has a column with this heading"
-                    .formatted(ShellCommand.local().word(unusedAnswers.getFirst())));
+                    .formatted(
+                            ShellCommand.local().word(unusedAnswers.getFirst().text())));
         }
         headings.forEach((column, heading) -> {
             if (!heading.isEmpty() && required.contains(column) && !found.contains(column)) {
@@ -447,21 +446,27 @@ public final class ColumnChoices implements GridFile.Hints {
 
     /// Records that the set-up has given some of the answers by itself.
     ///
-    /// @param given by the answer, whether it is a guess or follows from a heading
-    ColumnChoices givenBy(Map<String, Origin> given) {
-        authors = given;
+    /// @param given by the edit, whether it is a guess or follows from a heading
+    ColumnChoices givenBy(Map<TableEdit, Origin> given) {
+        authors = new HashMap<>();
+        given.forEach((edit, origin) -> authors.put(unwrapped(edit), origin));
         return this;
     }
 
     /// Empty unless the set-up has given the column this meaning, or has confirmed it.
     Optional<Origin> author(String heading, Meaning meaning) {
-        if (authors.isEmpty()) {
-            return Optional.empty();
-        }
-        String oneLine = PlainText.unwrapped(heading);
-        return Optional.ofNullable(authors.get(ColumnUse.CONFIRM.of(oneLine)))
+        return author(new OfColumn(ColumnUse.CONFIRM.label(), heading))
                 .filter(unused -> meaning instanceof Column)
-                .or(() -> Optional.ofNullable(authors.get(TableAnswers.column(oneLine, meaning.label()))));
+                .or(() -> author(new OfColumn(meaning.label(), heading)));
+    }
+
+    /// Empty unless the set-up has made the edit.
+    Optional<Origin> author(TableEdit edit) {
+        return authors.isEmpty() ? Optional.empty() : Optional.ofNullable(authors.get(unwrapped(edit)));
+    }
+
+    private static TableEdit unwrapped(TableEdit edit) {
+        return TableEdit.parse(PlainText.unwrapped(edit.text()));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.hotfleet.inventory.mapping.Meaning.ExportField;
 import io.hotfleet.inventory.mapping.Meaning.Use;
 import io.hotfleet.inventory.mapping.Notation;
 import io.hotfleet.inventory.mapping.ToolExport;
+import io.hotfleet.inventory.mapping.ValueMapping;
 import io.hotfleet.inventory.merge.IdentityCells;
 import io.hotfleet.inventory.read.GroupWindow;
 import io.hotfleet.inventory.read.PartnerCells;
@@ -318,7 +319,10 @@ final class Mapper {
                     Set.copyOf(notations.get(index)),
                     hasTimes ? WindowHeadings.zoneOf(header.get(index)) : ""));
         }
-        return new Mapping(columns, layout.tool(), shape, layout.answers());
+        ValueMapping values =
+                new ValueMapping(columns, layout.answers(), choices.selection(), edit -> choices.author(edit)
+                        .orElse(Origin.USER));
+        return new Mapping(columns, layout.tool(), shape, values);
     }
 
     /// An environment that also makes the rings is first of all an environment.

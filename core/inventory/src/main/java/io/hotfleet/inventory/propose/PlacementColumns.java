@@ -4,11 +4,11 @@ import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.mapping.Mapping;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.PlacementRecord;
-import io.hotfleet.inventory.read.MachineRows;
 import io.hotfleet.inventory.read.PlacementColumn;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class PlacementColumns {
                     case RACK -> index -> OF_RACKS.matcher(keys.get(index)).matches();
                     default -> index -> isHeadedAsHosts(layout, index);
                 };
-        boolean isOff = choices.mappings().stream().anyMatch((kind.field() + "=")::equalsIgnoreCase);
+        boolean isOff = choices.isOff(use(kind));
         List<Integer> open = layout.unread()
                 .filter(index -> !isOff && choices.use(header.get(index)).isEmpty())
                 .boxed()
@@ -210,7 +210,7 @@ final class PlacementColumns {
             known.add(HostName.stem(machine));
             known.add(HostName.stem(line.cell(clusters)));
             String host = PlacementColumn.host(line.cell(index));
-            if (!host.isEmpty() && !MachineRows.isDash(host) && !HostName.mayBeOne(host, machine)) {
+            if (!host.isEmpty() && !PlainText.isDash(host) && !HostName.mayBeOne(host, machine)) {
                 named.add(HostName.stem(host));
             }
         });

@@ -12,12 +12,12 @@ import io.hotfleet.domain.message.WindowText;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.mapping.Column.Other;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.propose.ScheduleCells.Evidence;
 import io.hotfleet.inventory.propose.ScheduleCells.Part;
-import io.hotfleet.inventory.read.MachineRows;
 import io.hotfleet.inventory.read.WindowCells;
 import io.hotfleet.inventory.read.WindowColumns;
 import java.time.LocalTime;
@@ -104,7 +104,7 @@ final class ScheduleQuestion {
     /// Configuration Manager also exports the windows that are disabled.
     private boolean saysNothing(int index, String cell) {
         return cell.isEmpty()
-                || MachineRows.isDash(cell)
+                || PlainText.isDash(cell)
                 || (layout.sample().keys().get(index).equals("isenabled")
                         && Boolean.TRUE.equals(ValueSpellings.flag(cell)));
     }
@@ -329,7 +329,7 @@ final class ScheduleQuestion {
         List<String> mappings = mappings(parts);
         boolean possible = canMap
                 && mappings.size() == parts.size()
-                && choices.mappings().size() + mappings.size() <= ColumnChoices.CHOICES_MAX;
+                && choices.edits().size() + mappings.size() <= ColumnChoices.CHOICES_MAX;
         return possible ? windows(layout.with(choices.with(mappings))) : Map.of();
     }
 

@@ -7,7 +7,7 @@ import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableAnswers;
-import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.mapping.CellAnswers;
@@ -63,8 +63,9 @@ public final class SetupQuestions {
         List<String> tried = new ArrayList<>();
         List<String> remaining = open;
         for (Topic topic : List.of(Topic.EDITION, Topic.SUGGESTED_SYSTEM)) {
-            String yes = TableChoices.KEEP
-                    + (topic == Topic.EDITION ? TableChoices.PLAIN_2022 : TableChoices.SUGGESTED_PRODUCTS);
+            String yes = (topic == Topic.EDITION ? TableSubject.PLAIN_2022 : TableSubject.SUGGESTED_PRODUCTS)
+                    .kept()
+                    .text();
             tried.add(yes);
             Set<String> settled = new LinkedHashSet<>(remaining);
             remaining = remaining.isEmpty() ? remaining : openWith.apply(tried);

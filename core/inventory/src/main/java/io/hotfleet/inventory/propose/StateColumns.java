@@ -3,13 +3,14 @@ package io.hotfleet.inventory.propose;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
-import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableEdit;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.mapping.CellAnswers;
 import io.hotfleet.inventory.mapping.Notation;
+import io.hotfleet.inventory.mapping.StateCells;
 import io.hotfleet.inventory.read.OtherRows;
-import io.hotfleet.inventory.read.StateCells;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -73,7 +74,7 @@ final class StateColumns {
     static Optional<ColumnQuestion> aboutCells(ColumnCells column, Predicate<String> exempting) {
         List<String> yes = column.values().stream()
                 .filter(exempting)
-                .map(cell -> TableChoices.LEAVE_OUT + entry(column, cell))
+                .map(cell -> entry(column, cell).leftOut().text())
                 .toList();
         return yes.isEmpty()
                 ? Optional.empty()
@@ -140,7 +141,7 @@ final class StateColumns {
         Predicate<String> asked = column.any(open.and(known)) ? open.and(known) : open;
         List<String> yes = column.values().stream()
                 .filter(asked.or(retired))
-                .map(cell -> (known.test(cell) ? TableChoices.LEAVE_OUT : TableChoices.KEEP) + entry(column, cell))
+                .map(cell -> new TableEdit.OfRows(entry(column, cell), known.test(cell)).text())
                 .toList();
         return new ColumnQuestion(
                 Topic.STATE,
@@ -151,8 +152,8 @@ final class StateColumns {
                 Proposal.YES);
     }
 
-    static String entry(ColumnCells column, String cell) {
-        return TableChoices.CELL + CellAnswers.named(column.heading(), cell);
+    static TableSubject entry(ColumnCells column, String cell) {
+        return CellAnswers.subject(column.heading(), cell);
     }
 
     private static boolean isProse(String cell, Predicate<String> isState) {
@@ -168,7 +169,7 @@ final class StateColumns {
                         question.example(),
                         column.values().stream()
                                 .filter(doubtful)
-                                .map(cell -> TableChoices.KEEP + entry(column, cell))
+                                .map(cell -> entry(column, cell).kept().text())
                                 .toList(),
                         question.yes(),
                         Proposal.YES));

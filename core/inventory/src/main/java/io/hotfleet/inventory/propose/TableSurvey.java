@@ -2,14 +2,15 @@ package io.hotfleet.inventory.propose;
 
 import io.hotfleet.domain.apply.TableMapping.Origin;
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.fleet.TableEdit;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.grid.GridFile;
+import io.hotfleet.inventory.mapping.StateCells;
 import io.hotfleet.inventory.merge.TableSelection;
-import io.hotfleet.inventory.read.StateCells;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class TableSurvey {
 
     /// @param sources those of a [KeptFile], if the rows of the tables are to be read again
     /// @param authors the answers that the set-up has given by itself, each as a guess or by a known heading
-    public static TableSurvey of(List<Source> sources, TableSelection selection, Map<String, Origin> authors) {
+    public static TableSurvey of(List<Source> sources, TableSelection selection, Map<TableEdit, Origin> authors) {
         TableSurvey survey = new TableSurvey();
         ColumnChoices choices = ColumnChoices.of(selection).givenBy(authors);
         for (Source source : Source.shortlyNamed(sources)) {

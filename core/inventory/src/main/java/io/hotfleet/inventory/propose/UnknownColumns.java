@@ -5,20 +5,21 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
-import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableEdit;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.mapping.CellAnswers;
 import io.hotfleet.inventory.mapping.Column;
+import io.hotfleet.inventory.mapping.StateCells;
 import io.hotfleet.inventory.merge.IdentityCells;
 import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.propose.TableSurvey.Found;
-import io.hotfleet.inventory.read.StateCells;
 import io.hotfleet.inventory.read.SystemCells;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /// Asks about the unread columns that may be states or domains in any language, because of how their cells repeat.
 /// No proposal changes a restart or leaves out a server.
@@ -94,8 +95,9 @@ public final class UnknownColumns {
     }
 
     private static boolean hasAnswer(Found column, TableSelection selection) {
-        return entries(column, "", column.values().keySet().stream()).stream()
-                .anyMatch(entry -> selection.keeps(entry) || selection.leavesOutCell(entry));
+        return column.values().keySet().stream().anyMatch(cell -> selection
+                .editOf(CellAnswers.subject(column.heading(), cell))
+                .isPresent());
     }
 
     private static ColumnQuestion aboutStates(Found column) {
@@ -109,13 +111,15 @@ public final class UnknownColumns {
                 Topic.STATE,
                 List.of(column.heading()),
                 SetupQuestions.examples(rare),
-                entries(column, TableChoices.KEEP, rare.stream()),
-                entries(column, TableChoices.LEAVE_OUT, rare.stream()),
+                answers(column, rare, TableSubject::kept),
+                answers(column, rare, TableSubject::leftOut),
                 Proposal.YES);
     }
 
-    private static List<String> entries(Found column, String kind, Stream<String> cells) {
-        return cells.map(cell -> kind + TableChoices.CELL + CellAnswers.named(column.heading(), cell))
+    private static List<String> answers(Found column, List<String> cells, Function<TableSubject, TableEdit> edit) {
+        return cells.stream()
+                .map(cell ->
+                        edit.apply(CellAnswers.subject(column.heading(), cell)).text())
                 .toList();
     }
 

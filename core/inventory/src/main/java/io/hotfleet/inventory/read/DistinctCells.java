@@ -59,7 +59,7 @@ public class DistinctCells {
                     || Remarks.mayMatter(cell)
                     || ControllerWords.nameController(cell)
                     || (cells.size() < DISTINCT_MAX && PairSides.isSide(cell));
-            if ((!complete && cells.size() >= DISTINCT_MAX) || MachineRows.isDash(cell)) {
+            if ((!complete && cells.size() >= DISTINCT_MAX) || PlainText.isDash(cell)) {
                 return;
             }
             rows = new Rows();

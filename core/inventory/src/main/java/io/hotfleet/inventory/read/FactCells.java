@@ -4,7 +4,7 @@ import io.hotfleet.domain.Product;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
-import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.inventory.FleetInvalid;
@@ -226,12 +226,12 @@ public final class FactCells {
 
         /// Such a label proves no product, so it counts only once the user has accepted it.
         private void labelOfVSphere(String label) {
-            boolean accepted = inventory.selection().keeps(TableChoices.SUGGESTED_PRODUCTS);
+            boolean accepted = inventory.selection().keeps(TableSubject.SUGGESTED_PRODUCTS);
             if (SystemName.isServer2016OrLater(label)) {
                 if (accepted) {
                     facts.put(Fact.PRODUCT, Hint.SERVER_2016_OR_LATER);
                 }
-            } else if (accepted || inventory.selection().keeps(TableChoices.PLAIN_2022)) {
+            } else if (accepted || inventory.selection().keeps(TableSubject.PLAIN_2022)) {
                 facts.put(Fact.PRODUCT, new Hint(Product.SERVER_2022.id(), SourceField.RVTOOLS_GUEST));
             } else {
                 remarks.add(Diagnostic.of(DiagnosticCode.PRODUCT_ONLY_SUGGESTED, "vSphere", label));

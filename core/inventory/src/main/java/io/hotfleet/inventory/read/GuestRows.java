@@ -3,6 +3,7 @@ package io.hotfleet.inventory.read;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.fact.ValueSpellings;
+import io.hotfleet.inventory.mapping.StateCells;
 import io.hotfleet.inventory.merge.PlacementRecord;
 import java.util.List;
 import java.util.Optional;

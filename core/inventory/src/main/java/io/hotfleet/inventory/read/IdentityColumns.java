@@ -4,6 +4,7 @@ import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.mapping.Detail;
 import io.hotfleet.inventory.mapping.Mapping;
 import io.hotfleet.inventory.mapping.Notation;
+import io.hotfleet.inventory.mapping.StateCells;
 import io.hotfleet.inventory.merge.IdentityCells;
 import java.util.ArrayList;
 import java.util.HashMap;

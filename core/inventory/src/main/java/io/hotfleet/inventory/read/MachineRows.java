@@ -13,6 +13,7 @@ import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.mapping.Column;
@@ -30,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a table with one machine per row. In a tool's export, [ToolRows] supplies the names and the facts.
@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 /// cluster, because the machine might otherwise be restarted at the wrong time.
 public final class MachineRows {
     private static final Set<String> NO_CLUSTER = Set.of("none", "kein", "keiner", "keins", "standalone");
-
-    private static final Pattern DASH = Pattern.compile("(?i)[-–—]+|n/a");
 
     private record RejectedCells(FactCells.Rejected first, List<String> machines) {}
 
@@ -191,7 +189,7 @@ public final class MachineRows {
                     name);
         }
 
-        if (!line.cell(ringIndex).isEmpty() && !isDash(line.cell(ringIndex)) && result.exclusion() == null) {
+        if (!line.cell(ringIndex).isEmpty() && !PlainText.isDash(line.cell(ringIndex)) && result.exclusion() == null) {
             inventory.settings().ring(name, cell(line, ringIndex));
         }
         if (result.facts().get(Fact.CORES) instanceof Integer count) {
@@ -230,8 +228,7 @@ public final class MachineRows {
 
     /// Why the user leaves out the row's machine or its patch group.
     private Optional<Diagnostic> omission(String name, String group) {
-        Optional<Diagnostic> ofGroup =
-                group.isEmpty() ? Optional.empty() : inventory.selection().group(group);
+        Optional<Diagnostic> ofGroup = mapping.values().omissionOfGroup(group);
         Optional<Diagnostic> ofMachine = inventory.omission(name);
         if (ofMachine.isPresent()) {
             return ofMachine;
@@ -337,7 +334,7 @@ public final class MachineRows {
 
     public static boolean namesNoCluster(String text) {
         return text.isEmpty()
-                || isDash(text)
+                || PlainText.isDash(text)
                 || (isWord(text)
                         && (Boolean.FALSE.equals(ValueSpellings.flag(text))
                                 || NO_CLUSTER.contains(Headings.key(text))));
@@ -346,11 +343,6 @@ public final class MachineRows {
     /// Short names and numbers such as "x" or "1" are possible names, so only whole words count as yes and no.
     private static boolean isWord(String text) {
         return text.length() > 1 && !text.contains("-");
-    }
-
-    /// In the columns for the cluster and the window, these mean that the machine has none.
-    public static boolean isDash(String text) {
-        return text.length() <= 3 && DASH.matcher(text).matches();
     }
 
     private Value.Scalar cell(Line line, int index) {

@@ -133,7 +133,7 @@ public final class Relations {
 
     /// Whether the cell exempts its row without a question.
     public boolean exempts(int index, String cell) {
-        return omissions.exempts(index, cell);
+        return mapping.values().exempts(index, cell);
     }
 
     /// The distinct windows of the rows.

@@ -4,25 +4,24 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.fleet.ColumnUse;
-import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.mapping.CellAnswers;
 import io.hotfleet.inventory.mapping.Detail;
 import io.hotfleet.inventory.mapping.Mapping;
-import io.hotfleet.inventory.mapping.Notation;
+import io.hotfleet.inventory.mapping.StateCells;
+import io.hotfleet.inventory.mapping.ValueMapping;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Leaves out the rows whose cells say, by themselves or by the user's answer, that their servers get no updates.
@@ -30,13 +29,12 @@ import java.util.stream.Collectors;
 /// In an export, a cell such as "Do not patch" counts only once its question is answered.
 final class RowOmissions {
 
+    private static final String STRUCK = "strikethrough";
+
     private final Mapping mapping;
+    private final ValueMapping values;
     private final InventoryFile inventory;
 
-    /// By column, what the answers make of each distinct cell.
-    private final Map<Integer, Map<String, Optional<Diagnostic>>> answered = new LinkedHashMap<>();
-
-    private final Map<Integer, Predicate<String>> exemptions = new LinkedHashMap<>();
     private final DiagnosticGroups exemptButUpdated = new DiagnosticGroups();
     private final Set<Integer> used = new HashSet<>();
     private final Map<String, Diagnostic> withoutPower = new LinkedHashMap<>();
@@ -49,22 +47,13 @@ final class RowOmissions {
         this.inventory = inventory;
         this.replicationMode = mapping.index(Detail.REPLICATION_MODE);
         this.state = mapping.index(Detail.REPLICA_STATE);
-        for (int index = 0; index < mapping.width(); index++) {
-            for (Notation notation : List.of(Notation.VERDICTS, Notation.PERMISSIONS, Notation.EXCLUSIONS)) {
-                if (mapping.is(index, notation)) {
-                    exemptions.put(index, StateCells.exempts(notation));
-                }
-            }
-            if (hasStates(index) || mapping.values().leavesOutRows(index)) {
-                answered.put(index, new HashMap<>());
-            }
-        }
+        this.values = mapping.values();
     }
 
     Optional<Diagnostic> omission(String machine, Line line) {
         Optional<Diagnostic> reason =
                 byAnswer(machine, line).or(() -> byExemption(machine, line)).or(() -> asReplica(machine, line));
-        if (reason.isEmpty() && (!answered.isEmpty() || replicationMode >= 0)) {
+        if (reason.isEmpty() && (!values.answeredColumns().isEmpty() || replicationMode >= 0)) {
             kept.add(machine);
         }
         return reason;
@@ -73,10 +62,8 @@ final class RowOmissions {
     /// Looks at every column, because an answer counts as misspelt unless it has matched a cell.
     private Optional<Diagnostic> byAnswer(String machine, Line line) {
         Optional<Diagnostic> leftOut = Optional.empty();
-        for (Map.Entry<Integer, Map<String, Optional<Diagnostic>>> column : answered.entrySet()) {
-            int index = column.getKey();
-            Optional<Diagnostic> reason =
-                    column.getValue().computeIfAbsent(line.cell(index), cell -> reason(index, cell));
+        for (int index : values.answeredColumns()) {
+            Optional<Diagnostic> reason = values.omission(index, line.cell(index));
             if (reason.isEmpty() || leftOut.isPresent()) {
                 continue;
             }
@@ -84,7 +71,7 @@ final class RowOmissions {
             if (!StateCells.isWithoutPower(line.cell(index))) {
                 inventory.leaveOutRow(machine, reason.get());
                 leftOut = reason;
-            } else if (!inventory.selection().keeps(TableChoices.MACHINE + machine)) {
+            } else if (!inventory.selection().keeps(TableSubject.Kind.MACHINE.of(machine))) {
                 withoutPower.put(machine, reason.get());
                 leftOut = reason;
             }
@@ -98,7 +85,7 @@ final class RowOmissions {
         boolean isReplica = !mode.isEmpty()
                 && GuestRows.isReplica(mode)
                 && (state < 0 || StateCells.isWithoutPower(line.cell(state)))
-                && !inventory.selection().keeps(TableChoices.MACHINE + machine);
+                && !inventory.selection().keeps(TableSubject.Kind.MACHINE.of(machine));
         if (isReplica) {
             used.add(replicationMode);
             String cell = CellAnswers.named(mapping.heading(replicationMode), mode);
@@ -107,52 +94,35 @@ final class RowOmissions {
         return isReplica ? Optional.ofNullable(withoutPower.get(machine)) : Optional.empty();
     }
 
-    private Optional<Diagnostic> reason(int index, String cell) {
-
-        return inventory
-                .selection()
-                .otherCell(mapping.values().named(index, cell), hasStates(index) && !StateCells.passes(cell));
-    }
-
-    private boolean hasStates(int index) {
-        return mapping.has(index, ColumnUse.STATE);
-    }
-
     private Optional<Diagnostic> byExemption(String machine, Line line) {
         if (line.struck() && inventory.isTable()) {
-            return exempt(machine, "strikethrough");
+            return exempt(machine, STRUCK, inventory.selection().cell(STRUCK));
         }
-        for (Map.Entry<Integer, Predicate<String>> rule : exemptions.entrySet()) {
-            String cell = line.cell(rule.getKey());
-            if (!cell.isEmpty() && rule.getValue().test(cell)) {
-                String heading = mapping.heading(rule.getKey());
-                if (used.add(rule.getKey()) && isIgnored(rule.getKey())) {
+        for (int index : values.exemptingColumns()) {
+            String cell = line.cell(index);
+            if (values.exempts(index, cell)) {
+                String heading = mapping.heading(index);
+                if (used.add(index) && isIgnored(index)) {
                     inventory
                             .tally()
                             .remark(ColumnText.IGNORED_BUT_EXEMPTING.of(
                                     DistinctCells.shortened(heading), DistinctCells.shortened(cell)));
                 }
-                return exempt(machine, CellAnswers.named(heading, cell));
+                return exempt(machine, CellAnswers.named(heading, cell), values.omissionOfExempt(index, cell));
             }
         }
         return Optional.empty();
     }
 
-    /// Returns why the row is left out, which needs `--leave-out`.
-    private Optional<Diagnostic> exempt(String machine, String cell) {
-        Optional<Diagnostic> reason = inventory.selection().cell(cell);
+    /// @param reason why the row is left out, which needs `--leave-out`
+    private Optional<Diagnostic> exempt(String machine, String cell, Optional<Diagnostic> reason) {
         reason.ifPresent(why -> inventory.leaveOutRow(machine, why));
-        if (reason.isEmpty() && inventory.isStrict() && !inventory.selection().keeps(TableChoices.CELL + cell)) {
+        if (reason.isEmpty() && inventory.isStrict() && !inventory.selection().keeps(TableSubject.Kind.CELL.of(cell))) {
             exemptButUpdated.add(
                     Diagnostic.of(DiagnosticCode.EXEMPT_MACHINES_UPDATED, SetupText.EXEMPT_CELL_UPDATED.of(cell)),
                     machine);
         }
         return reason;
-    }
-
-    /// Whether the cell exempts its row without a question.
-    boolean exempts(int index, String cell) {
-        return exemptions.getOrDefault(index, unused -> false).test(cell);
     }
 
     /// The columns that have left out or exempted a row.

@@ -5,7 +5,7 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Fact;
-import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.domain.message.InputText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.inventory.document.Cells;
@@ -265,7 +265,7 @@ public final class ToolRows {
             } else if (system.isEmpty()
                     || (systemName(system) instanceof SystemName.Vague
                             && systemName(configured) instanceof SystemName.Supported
-                            && inventory.selection().keeps(TableChoices.SUGGESTED_PRODUCTS))) {
+                            && inventory.selection().keeps(TableSubject.SUGGESTED_PRODUCTS))) {
                 suggested(configured);
             } else {
                 named(!systemName(system).equals(new SystemName.Unsupported("Windows 10")));
@@ -298,7 +298,7 @@ public final class ToolRows {
                     && !Product.SERVER_2022.id().equals(supported.facts().get(Fact.PRODUCT))) {
                 facts.putAll(supported.facts());
             } else if (parsed instanceof SystemName.Supported
-                    && inventory.selection().keeps(TableChoices.PLAIN_2022)) {
+                    && inventory.selection().keeps(TableSubject.PLAIN_2022)) {
                 confirmed(Product.SERVER_2022.id());
             } else {
                 suggested(system);
@@ -321,7 +321,7 @@ public final class ToolRows {
 
         private void suggested(String suggestion) {
             SystemName accepted =
-                    systemName(inventory.selection().keeps(TableChoices.SUGGESTED_PRODUCTS) ? suggestion : "");
+                    systemName(inventory.selection().keeps(TableSubject.SUGGESTED_PRODUCTS) ? suggestion : "");
             if (accepted instanceof SystemName.Supported supported) {
                 confirmed(Objects.requireNonNull(supported.facts().get(Fact.PRODUCT)));
                 return;

@@ -9,6 +9,7 @@ import io.hotfleet.domain.message.WindowText;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.fleetfile.WindowEntry;
@@ -247,7 +248,7 @@ public final class WindowColumns {
 
     private String cell(Line line, Other part) {
         String text = Normalizer.normalize(line.cell(mapping.index(part)), Normalizer.Form.NFKC);
-        return MachineRows.isDash(text) ? "" : text;
+        return PlainText.isDash(text) ? "" : text;
     }
 
     private Value value(Line line, Other part, String text) {

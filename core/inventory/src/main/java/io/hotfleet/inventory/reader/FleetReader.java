@@ -44,6 +44,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Reads the files that describe a fleet, each by its content, and merges them by machine name: later files win.
 public final class FleetReader {
@@ -119,7 +120,7 @@ public final class FleetReader {
     private static TableSelection selection(
             List<Source> sources, List<InventoryFile> fleetFiles, Function<String, Policy> live) {
         return new TableSelection(
-                Source.choices(sources),
+                TableSelection.valid(Source.choices(sources)),
                 fleetFiles.stream()
                         .map(file -> file.settings().policy())
                         .reduce(DeclaredPolicy::and)
@@ -236,7 +237,9 @@ public final class FleetReader {
                 files,
                 unread,
                 options.with(selection),
-                selection.with(ColumnChoices.of(selection).mappings(), choices.kindsOfTables()));
+                selection.with(
+                        Stream.concat(ColumnChoices.of(selection).edits().stream(), choices.kindsOfTables().stream())
+                                .toList()));
     }
 
     private static boolean isYaml(Source source) {

@@ -31,9 +31,9 @@ final class FirstServers {
 
     private static String system(Facts facts) {
         if (facts.shownProduct().equals(Facts.UNKNOWN)) {
-            return facts.lacksProduct() ? "" : ValueMeanings.SERVER_2016_OR_LATER;
+            return facts.lacksProduct() ? "" : ShownValues.SERVER_2016_OR_LATER;
         }
-        return ValueMeanings.system(facts.product(), facts.edition());
+        return ShownValues.system(facts.product(), facts.edition());
     }
 
     private static String group(Policy policy, Machine machine) {

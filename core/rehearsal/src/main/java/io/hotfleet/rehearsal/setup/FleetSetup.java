@@ -29,6 +29,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.ScheduleText;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableEdit;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.Message;
@@ -237,7 +238,7 @@ public record FleetSetup(
                 : best(scheduled::drafts, scheduled, tables, reading, context);
         if (written != null && !Source.choices(files).contains(TableChoices.OPTIONAL)) {
             GroupProposal.requireAccepted(
-                    GroupAnswers.among(Source.choices(files)),
+                    GroupAnswers.among(TableEdit.parse(Source.choices(files))),
                     written.fleet().groups(),
                     written.fleet().provenance().proposedGroups());
         }

@@ -17,11 +17,11 @@ import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.mapping.Detail;
 import io.hotfleet.inventory.mapping.MappedColumn;
 import io.hotfleet.inventory.mapping.Meaning.Use;
+import io.hotfleet.inventory.mapping.StateCells;
 import io.hotfleet.inventory.propose.ColumnChoices;
 import io.hotfleet.inventory.propose.SurveyedTable;
 import io.hotfleet.inventory.read.PartnerCells;
-import io.hotfleet.inventory.read.StateCells;
-import io.hotfleet.rehearsal.setup.ValueMeanings.Kind;
+import io.hotfleet.rehearsal.setup.ShownValues.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -58,6 +58,7 @@ final class MappedTable {
             @Nullable Message reason) {}
 
     private final SurveyedTable table;
+    private final ShownValues known;
     private final RowOutcomes outcomes;
     private final Map<String, Message> doubts;
     private final List<Meaning> meanings = new ArrayList<>();
@@ -72,13 +73,14 @@ final class MappedTable {
     private int leftOutRows;
 
     /// @param doubts by the choice that would leave their rows out, in any case
-    MappedTable(SurveyedTable table, ValueMeanings known, RowOutcomes outcomes, Map<String, Message> doubts) {
+    MappedTable(SurveyedTable table, RowOutcomes outcomes, Map<String, Message> doubts) {
         this.doubts = doubts;
         this.table = table;
+        this.known = new ShownValues(table);
         this.outcomes = outcomes;
         this.groups = table.mapping().index(Column.Other.RING);
         for (int index = 0; index < table.width(); index++) {
-            List<Meaning> all = meanings(index, known);
+            List<Meaning> all = meanings(index);
             Meaning meaning = all.getFirst();
             further.add(all.stream()
                     .map(Meaning::label)
@@ -93,7 +95,7 @@ final class MappedTable {
             if (kind.isPresent() && !onlyHeaded) {
                 Map<String, Value> listed = new LinkedHashMap<>();
                 for (String cell : table.values(index).keySet()) {
-                    listed.put(cell, known.of(kind.get(), table, index, cell));
+                    listed.put(cell, known.of(kind.get(), index, cell));
                 }
                 values.put(index, listed);
             }
@@ -101,29 +103,27 @@ final class MappedTable {
     }
 
     /// The meanings that have an effect. Answers about its cells come before a meaning that only qualifies.
-    private List<Meaning> meanings(int index, ValueMeanings known) {
+    private List<Meaning> meanings(int index) {
         List<MappedColumn.Assigned> all = table.mapping().columns().get(index).meanings();
         List<Meaning> shown = new ArrayList<>();
         List<Meaning> details = new ArrayList<>();
         for (MappedColumn.Assigned assigned : all) {
             Meaning meaning = new Meaning(assigned.meaning().label(), assigned.origin());
             if (assigned.meaning() == Column.Other.CLUSTER) {
-                shown.addAll(asClusters(index, meaning, known));
+                shown.addAll(asClusters(index, meaning));
             } else if (!WITHOUT_EFFECT.contains(assigned.meaning())) {
                 (assigned.meaning() instanceof Detail ? details : shown).add(meaning);
             }
         }
         if (shown.isEmpty()) {
             Origin unread = all.isEmpty() ? Origin.NONE : all.getFirst().origin();
-            shown.add(asStates(index, known)
-                    .or(() -> details.stream().findFirst())
-                    .orElse(new Meaning("", unread)));
+            shown.add(asStates(index).or(() -> details.stream().findFirst()).orElse(new Meaning("", unread)));
         }
         return shown;
     }
 
     /// A cell that means `keep-apart` forms no failover cluster.
-    private List<Meaning> asClusters(int index, Meaning cluster, ValueMeanings known) {
+    private List<Meaning> asClusters(int index, Meaning cluster) {
         Map<Boolean, List<String>> byKeptApart = table.values(index).keySet().stream()
                 .filter(PartnerCells::isLabel)
                 .collect(Collectors.partitioningBy(
@@ -133,8 +133,7 @@ final class MappedTable {
             return List.of(cluster);
         }
         boolean guessed = keptApart.stream()
-                .map(cell -> TableAnswers.value(table.heading(index), cell, TableAnswers.KEEP_APART))
-                .anyMatch(known.guessed()::contains);
+                .anyMatch(cell -> table.mapping().values().of(index, cell).origin() == Origin.GUESS);
         Origin origin = guessed ? Origin.GUESS : Origin.USER;
         Meaning apart = new Meaning(ColumnUse.NEVER_TOGETHER.label(), origin);
         return byKeptApart.getOrDefault(false, List.of()).isEmpty()
@@ -143,9 +142,9 @@ final class MappedTable {
     }
 
     /// A column is one of states if its cells keep rows or leave them out.
-    private Optional<Meaning> asStates(int index, ValueMeanings known) {
+    private Optional<Meaning> asStates(int index) {
         return table.values(index).keySet().stream()
-                .map(cell -> known.of(Kind.STATE, table, index, cell))
+                .map(cell -> known.of(Kind.STATE, index, cell))
                 .filter(value -> value.meaning().equals(TableAnswers.LEAVE_OUT)
                         || value.origin() == Origin.USER
                         || value.origin() == Origin.GUESS)
@@ -276,7 +275,7 @@ final class MappedTable {
                         .toList(),
                 listed,
                 Kind.of(meaning.label())
-                        .map(kind -> ValueMeanings.offered(kind, listed))
+                        .map(kind -> ShownValues.offered(kind, listed))
                         .orElse(List.of()),
                 further.get(index));
     }

@@ -20,7 +20,9 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableAnswers;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableEdit;
 import io.hotfleet.domain.fleet.TableFindings;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
@@ -30,7 +32,6 @@ import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.RowOutcomes;
 import io.hotfleet.inventory.Source;
-import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.mapping.Column;
 import io.hotfleet.inventory.mapping.MappedColumn;
 import io.hotfleet.inventory.merge.RingCells;
@@ -92,7 +93,7 @@ final class TableReading {
     private final List<ColumnQuestion> guesses;
 
     /// The choices that the set-up has made by itself: its guesses, and those that follow from a heading.
-    private final Map<String, Origin> authors = new HashMap<>();
+    private final Map<TableEdit, Origin> authors = new HashMap<>();
 
     /// @param live returns [Policy#DEFAULT] for a fleet that does not exist
     /// @param guesses the questions whose proposed answers are among the choices of the files
@@ -100,7 +101,7 @@ final class TableReading {
         this.guesses = guesses;
         guesses.stream()
                 .flatMap(guess -> guess.proposed().stream())
-                .forEach(choice -> authors.put(PlainText.unwrapped(choice), Origin.GUESS));
+                .forEach(choice -> authors.put(TableEdit.parse(choice), Origin.GUESS));
         this.files = files;
         this.vendor = vendor;
         this.live = live;
@@ -180,7 +181,7 @@ final class TableReading {
         groups.ifPresent(column -> {
             String mapping = RING + "=" + (readsGroups.apply(column) ? column.heading() : "");
             choices.add(mapping);
-            authors.putIfAbsent(PlainText.unwrapped(mapping), Origin.KNOWN);
+            authors.putIfAbsent(TableEdit.parse(mapping), Origin.KNOWN);
 
             surveyAgain();
         });
@@ -209,25 +210,13 @@ final class TableReading {
     /// @param fleet null if the tables cannot be read
     TableMapping mapping(@Nullable Fleet fleet) {
 
-        TableSelection selection = selection();
-        ValueMeanings values = new ValueMeanings(
-                selection,
-                guesses.stream()
-                        .flatMap(guess -> guess.proposed().stream())
-                        .map(PlainText::unwrapped)
-                        .collect(Collectors.toSet()),
-                omissions(fleet).stream()
-                        .filter(Omission::leftOut)
-                        .map(Omission::choice)
-                        .collect(Collectors.toSet()));
         Map<String, RowOutcomes> outcomes =
                 fleet == null ? Map.of() : fleet.provenance().rows();
         Map<String, Message> doubted = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         doubted.putAll(doubts);
         List<TableMapping.Table> shown = new ArrayList<>();
         for (SurveyedTable table : tables) {
-            MappedTable mapped =
-                    new MappedTable(table, values, outcomes.getOrDefault(table.name(), RowOutcomes.NONE), doubted);
+            MappedTable mapped = new MappedTable(table, outcomes.getOrDefault(table.name(), RowOutcomes.NONE), doubted);
             if (mapped.needsAllRows()) {
                 table.eachRow(mapped::add);
             } else {
@@ -443,11 +432,10 @@ final class TableReading {
                         .forEach(one -> all.putIfAbsent(one.choice(), one));
             }
         }
-        (fleet == null
-                        ? List.<String>of()
-                        : selection().with(List.of(), List.of()).keep())
+        (fleet == null ? List.<TableSubject>of() : selection().lastingKept())
                 .stream()
-                        .filter(kept -> !TableChoices.isReading(kept))
+                        .filter(kept -> !kept.isReading())
+                        .map(TableSubject::text)
                         .forEach(kept -> all.putIfAbsent(kept, new Omission(kept, false, null, List.of())));
         return List.copyOf(all.values());
     }

@@ -84,8 +84,7 @@ public record FleetBody(
     public static void check(Faults faults, Policy policy, String at) {
         PolicySetting.checkAll(policy, faults.under(at)::add);
         if (policy.tables() != null && policy.tables().fault().isEmpty()) {
-            ColumnChoices.fault(policy.tables().columns())
-                    .ifPresent(detail -> faults.add(at + "/tables/columns", detail));
+            ColumnChoices.fault(policy.tables()).ifPresent(detail -> faults.add(at + "/tables/columns", detail));
         }
     }
 

@@ -9,29 +9,25 @@ import io.hotfleet.domain.apply.TableMapping.Value;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableAnswers;
-import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableSubject;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.fact.SystemName;
-import io.hotfleet.inventory.mapping.CellAnswers;
 import io.hotfleet.inventory.mapping.Column;
+import io.hotfleet.inventory.mapping.MappedValue;
+import io.hotfleet.inventory.mapping.MappedValue.Effect;
+import io.hotfleet.inventory.mapping.StateCells;
 import io.hotfleet.inventory.merge.RingCells;
-import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.propose.PatchGroups;
 import io.hotfleet.inventory.propose.SurveyedTable;
-import io.hotfleet.inventory.read.StateCells;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the distinct values of a column mean, and where that meaning comes from.
-///
-/// @param guessed the choices that no user has made
-/// @param leftOut the choices such as `cell=Status: Retired` that stand for the rows which the reading left out
-record ValueMeanings(TableSelection selection, Set<String> guessed, Set<String> leftOut) {
+/// Puts the values of a table's mapping into the words that the user can answer with.
+record ShownValues(SurveyedTable table) {
     private static final List<String> SYSTEMS = List.of(
             "Windows Server 2025 Standard",
             "Windows Server 2025 Datacenter",
@@ -65,27 +61,22 @@ record ValueMeanings(TableSelection selection, Set<String> guessed, Set<String> 
     }
 
     /// A value that is not understood is not yet doubtful, because another column may say enough about its rows.
-    Value of(Kind kind, SurveyedTable table, int column, String cell) {
+    Value of(Kind kind, int column, String cell) {
         int rows = table.values(column).getOrDefault(cell, 0);
-        String named = CellAnswers.named(table.heading(column), cell);
-        String entry = TableChoices.CELL + named;
-        if (selection.leavesOutCell(entry)) {
-            return answered(cell, rows, LEAVE_OUT, TableChoices.LEAVE_OUT + entry);
+        MappedValue value = table.mapping().values().of(column, cell);
+        if (value.effect() == Effect.LEFT_OUT) {
+            // A state that is known to mean out of service is no doubt, even if its column was guessed.
+            boolean unknown = !value.isEdited() && kind == Kind.STATE && !StateCells.isOutOfService(value.text());
+            return new Value(cell, rows, LEAVE_OUT, unknown ? Origin.GUESS : value.origin(), unknown);
         }
-        if (kind == Kind.STATE && selection.keeps(entry)) {
-            return answered(cell, rows, KEEP, TableChoices.KEEP + entry);
-        }
-        Optional<String> answer = table.mapping().values().meaning(column, cell);
-        String meaning = meaning(kind, answer.orElse(cell));
-        if (answer.isPresent() && !meaning.isEmpty()) {
-            return answered(cell, rows, meaning, TableAnswers.VALUE + named + "=" + answer.get());
-        }
-        if (leftOut.contains(entry) || (kind == Kind.GROUP && leftOut.contains(TableChoices.GROUP + cell))) {
-            boolean unknown = kind == Kind.STATE && !StateCells.isOutOfService(cell);
-            return new Value(cell, rows, LEAVE_OUT, unknown ? Origin.GUESS : Origin.KNOWN, unknown);
-        }
+        boolean kept = value.effect() == Effect.KEPT;
+        String meaning = kept && kind == Kind.STATE ? KEEP : meaning(kind, value.text());
         if (meaning.isEmpty()) {
             return new Value(cell, rows, "", Origin.NONE, kind == Kind.ENVIRONMENT);
+        }
+        if (value.isEdited() && (!kept || kind == Kind.STATE)) {
+            return new Value(
+                    cell, rows, meaning, value.origin(), value.origin() == Origin.GUESS && !meaning.equals(LEAVE_OUT));
         }
         boolean isGuess = kind == Kind.SYSTEM
                 && (restsOnGuess(meaning)
@@ -95,19 +86,13 @@ record ValueMeanings(TableSelection selection, Set<String> guessed, Set<String> 
         return new Value(cell, rows, meaning, isGuess ? Origin.GUESS : Origin.KNOWN, isGuess);
     }
 
-    /// A state that is known to mean out of service is no doubt, although its column was guessed.
-    private Value answered(String cell, int rows, String meaning, String choice) {
-        if (!guessed.contains(choice)) {
-            return new Value(cell, rows, meaning, Origin.USER, false);
-        }
-        return new Value(cell, rows, meaning, Origin.GUESS, !meaning.equals(LEAVE_OUT));
+    private boolean restsOnGuess(String system) {
+        return (system.equals(SERVER_2016_OR_LATER) && isGuessed(TableSubject.SUGGESTED_PRODUCTS))
+                || (system.equals(system(Product.SERVER_2022.id(), null)) && isGuessed(TableSubject.PLAIN_2022));
     }
 
-    private boolean restsOnGuess(String system) {
-        return (system.equals(SERVER_2016_OR_LATER)
-                        && guessed.contains(TableChoices.KEEP + TableChoices.SUGGESTED_PRODUCTS))
-                || (system.equals(system(Product.SERVER_2022.id(), null))
-                        && guessed.contains(TableChoices.KEEP + TableChoices.PLAIN_2022));
+    private boolean isGuessed(TableSubject reading) {
+        return table.mapping().values().accepts(reading).equals(Optional.of(Origin.GUESS));
     }
 
     /// Empty if the text is not understood.
@@ -127,7 +112,11 @@ record ValueMeanings(TableSelection selection, Set<String> guessed, Set<String> 
                 system(String.valueOf(supported.facts().get(Fact.PRODUCT)), (String)
                         supported.facts().get(Fact.EDITION));
             case SystemName.Vague unused ->
-                SystemName.isServer2016OrLater(text) && selection.keeps(TableChoices.SUGGESTED_PRODUCTS)
+                SystemName.isServer2016OrLater(text)
+                                && table.mapping()
+                                        .values()
+                                        .accepts(TableSubject.SUGGESTED_PRODUCTS)
+                                        .isPresent()
                         ? SERVER_2016_OR_LATER
                         : "";
             case SystemName.Unrecognised unused -> "";

@@ -1,9 +1,9 @@
-package io.hotfleet.inventory.read;
+package io.hotfleet.inventory.mapping;
 
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.ValueSpellings;
-import io.hotfleet.inventory.mapping.Notation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -61,7 +61,7 @@ public final class StateCells {
     /// Whether the cell is known to mean that its server is in service.
     public static boolean passes(String cell) {
         return cell.isEmpty()
-                || MachineRows.isDash(cell)
+                || PlainText.isDash(cell)
                 || is(cell, IN_SERVICE)
                 || is(cell, ALSO_PASSING)
                 || Boolean.TRUE.equals(ValueSpellings.flag(cell));
