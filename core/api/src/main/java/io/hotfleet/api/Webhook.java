@@ -27,7 +27,8 @@ public record Webhook(
             @Nullable Map<String, String> oauth,
             @Nullable Boolean submit,
             @Nullable List<String> transitions,
-            @Nullable Map<String, String> transitionFields) {
+            @Nullable Map<String, String> transitionFields,
+            @Nullable String events) {
 
         /// With only the settings of the console's form.
         public static Receiver of(
@@ -38,7 +39,7 @@ public record Webhook(
                 @Nullable String report,
                 Map<String, String> fields) {
             return new Receiver(
-                    kind, url, signingSecret, authorizationSecret, report, fields, null, null, null, null, null);
+                    kind, url, signingSecret, authorizationSecret, report, fields, null, null, null, null, null, null);
         }
 
         /// The same with those settings of another receiver that the console's form lacks.
@@ -54,7 +55,8 @@ public record Webhook(
                     other.oauth,
                     other.submit,
                     other.transitions,
-                    other.transitionFields);
+                    other.transitionFields,
+                    other.events);
         }
     }
 }

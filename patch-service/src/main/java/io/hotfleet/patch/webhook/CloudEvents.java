@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -19,7 +20,17 @@ record CloudEvents(Endpoint endpoint) {
     private static final String ENCODED = "whsec_";
     private static final String HMAC = "HmacSHA256";
 
-    /// Returns the event's id.
+    /// Sends an event of a restart, and returns its id.
+    String tell(Notice notice, Restart restart, Instant now) {
+        ObjectNode data = endpoint.object()
+                .put("machine", notice.subject())
+                .put("until", Objects.toString(restart.until(), null));
+        restart.guests().forEach(data.putArray("guests")::add);
+        restart.interrupts().forEach(data.putArray("interrupts")::add);
+        return send(notice, data, now);
+    }
+
+    /// Sends an event of a rollout, and returns its id.
     String tell(Notice notice, Instant now) {
         ObjectNode data = notice.data().deepCopy();
         data.remove(List.of("rings", "health"));
@@ -32,6 +43,10 @@ record CloudEvents(Endpoint endpoint) {
                 .put("accepted", totals.accepted())
                 .put("skipped", totals.skipped())
                 .put("superseded", totals.superseded());
+        return send(notice, data, now);
+    }
+
+    private String send(Notice notice, ObjectNode data, Instant now) {
         String body = endpoint.object()
                 .put("specversion", "1.0")
                 .put("id", notice.id())

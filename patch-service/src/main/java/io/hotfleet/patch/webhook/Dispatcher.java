@@ -177,11 +177,18 @@ public record Dispatcher(
         }
         Endpoint endpoint = endpoints.open(target(row), ATTEMPT_TIME_MAX);
         return switch (endpoint.target().kind()) {
-            case CLOUDEVENTS -> new CloudEvents(endpoint).tell(notice, now);
+            case CLOUDEVENTS ->
+                notice.concernsRestart()
+                        ? new CloudEvents(endpoint).tell(notice, restart(row, notice), now)
+                        : new CloudEvents(endpoint).tell(notice, now);
             case SERVICENOW -> new ServiceNow(endpoint).tell(notice, context);
             case JIRA -> new Jira(endpoint).tell(notice, context);
-            case ALERTMANAGER -> new Silences(endpoint).tell(notice, now);
+            case ALERTMANAGER -> new Silences(endpoint).tell(notice, restart(row, notice), now);
         };
+    }
+
+    private Restart restart(Row row, Notice notice) {
+        return new StoredRestarts(fleets, json).of(row.getInteger("fleet"), row.getLong("delivery"), notice);
     }
 
     private static boolean isMessage(Row row) {

@@ -18,6 +18,11 @@ record Notice(String id, String fleet, String type, String subject, Instant at, 
         return isAborted() || type.equals("rollout.finished") || type.equals("restart.ended");
     }
 
+    /// Its subject is a machine, and its data a [Restart].
+    boolean concernsRestart() {
+        return type.startsWith("restart.");
+    }
+
     boolean starts() {
         return type.equals("rollout.started");
     }

@@ -60,7 +60,11 @@ record Target(
 
         @Schema(description = "Jira: fields, such as resolution, for each transition that has them on its screen.")
         @Size(max = FIELDS_MAX)
-        Map<String, @NotNull String> transitionFields)
+        Map<String, @NotNull String> transitionFields,
+
+        @Schema(description = "CloudEvents: whether it gets the events of rollouts, which is the default, or of restarts.")
+        @Pattern(regexp = "rollouts|restarts")
+        String events)
         implements BodyRules {
 
     static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
@@ -111,9 +115,15 @@ record Target(
             fields.forEach((label, expression) -> checkExpression(faults, label, expression));
         }
         onlyFor(faults, ReceiverKind.CLOUDEVENTS, "/signingSecret", signingSecret);
+        onlyFor(faults, ReceiverKind.CLOUDEVENTS, "/events", events);
         onlyFor(faults, ReceiverKind.SERVICENOW, "/submit", submit);
         onlyFor(faults, ReceiverKind.JIRA, "/transitions", transitions);
         onlyFor(faults, ReceiverKind.JIRA, "/transitionFields", transitionFields);
+    }
+
+    /// Whether it gets the events of restarts instead of those of rollouts.
+    boolean followsRestarts() {
+        return kind == ReceiverKind.ALERTMANAGER || "restarts".equals(events);
     }
 
     boolean submits() {

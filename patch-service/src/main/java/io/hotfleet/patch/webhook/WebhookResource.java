@@ -89,7 +89,7 @@ class WebhookResource {
                         "The kind of webhook '%s' cannot be changed. Remove the webhook first.".formatted(name));
             }
             stored.target = StoredJson.write(json, target);
-            stored.restarts = target.kind() == Target.ReceiverKind.ALERTMANAGER;
+            stored.restarts = target.followsRestarts();
             stored.pausedUntil = Instant.EPOCH;
             stored.gone = false;
         });
