@@ -46,7 +46,7 @@ final class PowerShell implements ExecutionCondition, AfterAllCallback {
             Path.of("target", "windows-" + UUID.randomUUID()).toAbsolutePath();
     private final Map<String, String> environment = new HashMap<>();
     private boolean shared = true;
-    private Process process;
+    private volatile Process process;
     private boolean busy;
 
     /// @param error the terminating one; empty if there was none
@@ -87,6 +87,11 @@ final class PowerShell implements ExecutionCondition, AfterAllCallback {
         } else if (process != null) {
             process.destroyForcibly().onExit().join();
         }
+    }
+
+    /// Ends the process abruptly, from another thread. The running script returns [#KILLED].
+    void kill() {
+        process.destroyForcibly().onExit().join();
     }
 
     /// @param folder of the fake Windows

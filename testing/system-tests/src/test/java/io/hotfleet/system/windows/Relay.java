@@ -44,6 +44,11 @@ final class Relay implements AutoCloseable {
         loses = request -> request.contains(partOfRequest);
     }
 
+    /// @param decision is asked once the service has handled a request
+    void loseAnswersIf(Predicate<String> decision) {
+        loses = decision;
+    }
+
     void loseOneAnswerTo(String partOfRequest) {
         AtomicBoolean lost = new AtomicBoolean();
         loses = request -> request.contains(partOfRequest) && !lost.getAndSet(true);

@@ -10,6 +10,7 @@ import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -108,7 +109,12 @@ final class WindowsFleet implements AfterEachCallback {
 
     /// Registers stand-alone servers that lack the baseline, in a paused fleet that expects heartbeats.
     void enterServers(String... machines) throws IOException {
-        create(BASELINE, "{}, \"heartbeatSeconds\": 3600", machines);
+        enterServersFor(BASELINE, "{}", machines);
+    }
+
+    /// The same with a policy, for [#BASELINE] or [#HOTPATCH].
+    void enterServersFor(String due, String policy, String... machines) throws IOException {
+        create(due, policy + ", \"heartbeatSeconds\": 3600", machines);
         patch("POST", "/pause", "{}");
         patch(
                 "PUT",
@@ -146,12 +152,16 @@ final class WindowsFleet implements AfterEachCallback {
 
     /// Lets the machines pass every gate.
     void entitle() throws IOException {
+        entitle(names);
+    }
+
+    void entitle(List<String> machines) throws IOException {
         ObjectNode facts = Json.parse(
                         Files.readString(Cli.ROOT.resolve("testing/contract/licensing/put-machines.json")))
                 .get(0)
                 .withObjectProperty("facts");
-        licensing("PUT", "/machines", each("{\"machine\": \"%s\", \"facts\": " + facts + "}"));
-        OwnStack.await(() -> names.stream()
+        licensing("PUT", "/machines", each(machines, "{\"machine\": \"%s\", \"facts\": " + facts + "}"));
+        OwnStack.await(() -> machines.stream()
                 .allMatch(name ->
                         patch("GET", "/machines/" + name, null).path("hotpatch").asBoolean()));
     }
@@ -251,9 +261,28 @@ final class WindowsFleet implements AfterEachCallback {
         patch("POST", "/rollouts/%s/skip?machine=%s".formatted(rollout, peer), null);
     }
 
+    /// The actions of the commands that a machine's agent would get now.
+    List<String> commands(String name) {
+        return patch("GET", "/changes?machine=" + name, null).findValuesAsText("action");
+    }
+
     void awaitCommand(String name) {
-        OwnStack.await(() ->
-                !patch("GET", "/changes?machine=" + name, null).path("items").isEmpty());
+        OwnStack.await(() -> !commands(name).isEmpty());
+    }
+
+    /// The stack starts it again after some seconds.
+    void killPatchService() {
+        new OwnStack(stack).kill("patch-service");
+    }
+
+    void awaitPatchService() {
+        OwnStack.await(() -> {
+            try {
+                return patch.ask("GET", path, null).status() == 200;
+            } catch (UncheckedIOException stillDown) {
+                return false;
+            }
+        });
     }
 
     @Override
@@ -272,6 +301,10 @@ final class WindowsFleet implements AfterEachCallback {
     }
 
     private String each(String template) {
-        return names.stream().map(template::formatted).toList().toString();
+        return each(names, template);
+    }
+
+    private static String each(List<String> machines, String template) {
+        return machines.stream().map(template::formatted).toList().toString();
     }
 }
