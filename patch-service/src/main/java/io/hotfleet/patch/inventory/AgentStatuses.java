@@ -7,6 +7,7 @@ import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.NodeCodec;
 import io.hotfleet.patch.rollout.PostgresLiveState;
 import io.hotfleet.planner.action.AgentModes;
+import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.postgres.StoredJson;
@@ -15,8 +16,8 @@ import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import jakarta.inject.Singleton;
 
-/// Stores what agents report about themselves. Only a change of the mode concerns the engine, and takes the
-/// fleet's lock.
+/// Stores what agents report about themselves. Only a change of the mode or of the reconnect script concerns the
+/// engine, and takes the fleet's lock.
 @Singleton
 public record AgentStatuses(LiveFleets fleets) {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -45,11 +46,15 @@ public record AgentStatuses(LiveFleets fleets) {
         Marks marks = fleets.database()
                 .byKeys(sql -> sql.first(MARKS, row -> NodeCodec.marks(row.getString(0)), number, machine))
                 .orElse(Marks.NONE);
-        if (marks.isReportOnly() != status.reportsOnly()) {
+        boolean hadScript = marks.first(Mark.ReconnectScript.class) != null;
+        if (marks.isReportOnly() != status.reportsOnly() || hadScript != status.reconnectScript()) {
             fleets.run(fleet, in -> {
                 LiveContext context = PostgresLiveState.context(in, in.known());
-                context.topology().find(machine).ifPresent(member -> new AgentModes(context)
-                        .record(member.number(), status.reportsOnly()));
+                context.topology().find(machine).ifPresent(member -> {
+                    AgentModes modes = new AgentModes(context);
+                    modes.record(member.number(), status.reportsOnly());
+                    modes.recordReconnectScript(member.number(), status.reconnectScript());
+                });
             });
         }
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Completes the events of restarts. The triggers that write them know only the machine, so the first attempt to deliver
-/// one adds whom it affects, and stores that for the retries.
+/// Completes the events of restarts. The triggers that write them know only the machine, so the first attempt to
+/// deliver one adds whom it affects, and stores that for the retries.
 ///
 /// The end of a restart names everything that its beginning named. A guest may have moved meanwhile, and a receiver
 /// would otherwise never end that guest's downtime.
@@ -49,7 +49,8 @@ record StoredRestarts(LiveFleets fleets, ObjectMapper json) {
     private List<Restart> announced(int fleet, long delivery) {
         return fleets
                 .database()
-                .byKeys(sql -> sql.list(ANNOUNCED, row -> StoredJson.read(json, row.getString(0), Restart.class), fleet, delivery))
+                .byKeys(sql -> sql.list(
+                        ANNOUNCED, row -> StoredJson.read(json, row.getString(0), Restart.class), fleet, delivery))
                 .stream()
                 .filter(StoredRestarts::isComplete)
                 .toList();
@@ -61,11 +62,13 @@ record StoredRestarts(LiveFleets fleets, ObjectMapper json) {
                 .map(member -> new Restart(
                         until,
                         topology.dependencies().hosts().guestsOf(member.number()).stream()
-                                .map(carried -> topology.machine(carried.guest().machine()).name())
+                                .map(carried -> topology.machine(carried.guest().machine())
+                                        .name())
                                 .sorted()
                                 .toList(),
                         topology.dependencies().needs().interruptedBy(member.number()).stream()
-                                .map(one -> topology.machine(one.server().machine()).name())
+                                .map(one ->
+                                        topology.machine(one.server().machine()).name())
                                 .distinct()
                                 .sorted()
                                 .toList()))

@@ -62,7 +62,9 @@ record Target(
         @Size(max = FIELDS_MAX)
         Map<String, @NotNull String> transitionFields,
 
-        @Schema(description = "CloudEvents: whether it gets the events of rollouts, which is the default, or of restarts.")
+        @Schema(
+                description =
+                        "CloudEvents: whether it gets the events of rollouts, which is the default, or of restarts.")
         @Pattern(regexp = "rollouts|restarts")
         String events)
         implements BodyRules {

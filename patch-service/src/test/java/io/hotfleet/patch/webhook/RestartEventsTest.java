@@ -124,7 +124,7 @@ class RestartEventsTest extends DeliveryTest {
 
     private void addGuestAndApplication() {
         fleet.having("windows-server-2025", "KB5050009").machines(null, List.of("db", "app", "shop", "other"));
-        edit("'machines': ['db'], 'runsOn': 'web.1', 'migrates': false");
+        edit("'machines': ['db'], 'runsOn': 'web.1'");
         edit("'machines': ['app'], 'needs': ['db']");
         edit("'machines': ['shop'], 'needs': ['app']");
     }

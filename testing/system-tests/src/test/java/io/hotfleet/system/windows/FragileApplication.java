@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 
@@ -14,13 +15,14 @@ import java.sql.Statement;
 /// stands for the restart of its Windows service.
 final class FragileApplication implements AutoCloseable {
     private final DatabaseAddress database;
-    private final HttpServer listener = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final HttpServer listener =
+            HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private Connection connection;
     private int restarts;
 
     FragileApplication(DatabaseAddress database) throws IOException, SQLException {
         this.database = database;
-        connection = database.connect();
+        connection = connect();
         listener.createContext("/health", exchange -> respond(exchange, works()));
         listener.createContext("/restart", exchange -> respond(exchange, restart()));
         listener.start();
@@ -46,11 +48,16 @@ final class FragileApplication implements AutoCloseable {
         restarts++;
         try {
             connection.close();
-            connection = database.connect();
+            connection = connect();
             return true;
         } catch (SQLException unreachable) {
             return false;
         }
+    }
+
+    private Connection connect() throws SQLException {
+        String url = "jdbc:postgresql://%s:%d/postgres".formatted(database.host(), database.port());
+        return DriverManager.getConnection(url, database.user(), database.password());
     }
 
     private static void respond(HttpExchange exchange, boolean succeeded) throws IOException {

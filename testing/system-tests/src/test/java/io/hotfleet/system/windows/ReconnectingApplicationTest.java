@@ -1,6 +1,5 @@
 package io.hotfleet.system.windows;
 
-import static io.hotfleet.system.windows.WindowsFleet.FEBRUARY;
 import static io.hotfleet.system.windows.WindowsFleet.HOTPATCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,12 +87,15 @@ class ReconnectingApplicationTest {
         enter("[\"erp-db\"]");
 
         shutDatabaseDown();
-        fleet.patch("POST", FEBRUARY + "/pause", null);
+        fleet.patch("POST", "/pause", "{}");
         runApplicationsAgent();
         assertThat(application.restarts()).as("while the database is down").isZero();
         bringDatabaseBack();
+        OwnStack.await(() -> fleet.standing(DB).contains(CUMULATIVE));
+        runApplicationsAgent();
+        assertThat(application.restarts()).as("while the fleet is paused").isZero();
+        fleet.patch("POST", "/resume", "{}");
         reconnect();
-        fleet.patch("POST", FEBRUARY + "/resume", null);
 
         assertMonthEndsWell(1);
     }
@@ -142,7 +144,8 @@ class ReconnectingApplicationTest {
     @Test
     void aScriptThatCuresNothingIsAProblemThatNamesTheApplicationAndItsDatabase() throws Exception {
         enter("[\"erp-db\"]");
-        app.install("-ReconnectScript '%s'".formatted(Files.writeString(app.folder().resolve("idle.ps1"), "exit 0")))
+        app.install("-ReconnectScript '%s'"
+                        .formatted(Files.writeString(app.folder().resolve("idle.ps1"), "exit 0")))
                 .succeeded();
         restartDatabase();
         awaitReconnectCommand();
@@ -162,7 +165,9 @@ class ReconnectingApplicationTest {
                 {"rings": [{"name": "all", "sharePercent": 100, "soakMinutes": 0}],
                  "healthChecks": [{"name": "login", "role": "billing-app", "http": "%s/health"}]}""".formatted(application.url()), DB, APP);
         fleet.patch("POST", "/machine-edits", """
-                {"machines": ["erp-app"], "application": "billing", "needs": %s, "addRoles": ["billing-app"]}""".formatted(needs));
+                {"machines": ["erp-app"], "application": "billing", "needs": %s}""".formatted(needs));
+        fleet.patch("PUT", "/machines", """
+                [{"machine": "erp-app", "product": "windows-server-2025", "roles": ["billing-app"]}]""");
         db = fleet.server(DB);
         db.given("$Fake.nodes = @{}; $Fake.offers = @{ %s = 'restart' }".formatted(CUMULATIVE));
         db.install("").succeeded();

@@ -78,7 +78,8 @@ class SnapshotStepTest {
 
         assertThat(runUntilIdle().succeeded().lines())
                 .hasSize(3)
-                .anyMatch(line -> line.matches(".* dc-1 before \\S+ done: Skipped, because dc-1 is a domain controller."));
+                .anyMatch(line ->
+                        line.matches(".* dc-1 before \\S+ done: Skipped, because dc-1 is a domain controller."));
         assertThat(vCenter.snapshots()).map(Snapshot::vm).containsExactlyInAnyOrder(WEB, WEB, "web-2");
         Instant beforeTheWork = fleetTime();
         for (Server server : servers) {
