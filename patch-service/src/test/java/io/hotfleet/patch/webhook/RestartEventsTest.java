@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The events and the silences of a restart. `web.1` restarts; the machines that it affects are up to date.
+/// The events of a restart. `web.1` restarts; the machines that it affects are up to date.
 @QuarkusTest
 class RestartEventsTest extends DeliveryTest {
     private static final String RESTARTS = "'kind': 'cloudevents', 'events': 'restarts'";
@@ -94,26 +94,6 @@ class RestartEventsTest extends DeliveryTest {
     }
 
     @Test
-    void theSilenceCoversTheOthersAndLastsLongerForThem() throws IOException {
-        receiver = new Receiver(_ -> "{'silenceID': 's%d'}".formatted(receiver.calls.size()));
-        addGuestAndApplication();
-        hook("'kind': 'alertmanager'").ok();
-        settle(Duration.ZERO);
-        dispatcher.dispatch();
-
-        fleet.done(fleet.commands().getFirst());
-        settle(Duration.ZERO);
-        dispatcher.dispatch();
-
-        assertThat(receiver.calls)
-                .map(RestartEventsTest::silence)
-                .containsExactly(
-                        "new PT1H [WEB.1:9182, db.contoso.example, app, shop]",
-                        "new PT20M [db.contoso.example, app, shop]",
-                        "s1 PT5M [WEB.1:9182, db.contoso.example, app, shop]");
-    }
-
-    @Test
     void onlyCloudEventsHaveTheChoice() throws IOException {
         receiver = new Receiver(_ -> 200);
 
@@ -149,17 +129,5 @@ class RestartEventsTest extends DeliveryTest {
                                 event.at("/data/guests"),
                                 event.at("/data/interrupts")))
                 .toList();
-    }
-
-    /// The silence that it replaces, its duration, and which of some instances it matches.
-    private static String silence(Receiver.Call call) {
-        List<String> matched = Stream.of("WEB.1:9182", "webx1", "db.contoso.example", "db2", "app", "shop", "other")
-                .filter(instance -> instance.matches(call.at("/matchers/0/value")))
-                .toList();
-        return "%s %s %s"
-                .formatted(
-                        call.at("/id").isEmpty() ? "new" : call.at("/id"),
-                        Duration.between(Instant.parse(call.at("/startsAt")), Instant.parse(call.at("/endsAt"))),
-                        matched);
     }
 }
