@@ -67,7 +67,7 @@ begin
         where f.id = $2 and r.findings[i] = 'DISMISSED' and r.rollout || '/' || r.findings[i + 1] = $3[1];
     when 'hold' then return query
         select s.name::text collate "default", to_json(s) from (
-            select h.name, ring, cluster, role, machine, reason, until, let_rings_continue, except_machine from fleet f join hold h using (fleet) where f.id = $2) s;
+            select h.name, ring, cluster, role, machine, reason, until, let_rings_continue, except_machine, application from fleet f join hold h using (fleet) where f.id = $2) s;
     when 'request' then return query
         select $3[1], to_json(s) from (
             select action, targets, rollout, reason, to_timestamp(expires * 60.0) as expires, cancelled_by, pass_freeze,

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "hold",
         mixinStandardHelpOptions = true,
-        description = "Temporarily hold back the updates of a fleet, ring, cluster, role or machine.",
+        description = "Temporarily hold back the updates of a fleet, ring, cluster, role, application or machine.",
         subcommands = {HoldCommand.Add.class, HoldCommand.ListHolds.class, HoldCommand.Remove.class})
 public final class HoldCommand {
 
@@ -39,7 +39,8 @@ public final class HoldCommand {
 
     @Command(
             name = "add",
-            description = "Hold the whole fleet, or what matches --ring, --cluster, --role and --machine.")
+            description =
+                    "Hold the whole fleet, or what matches --ring, --cluster, --role, --application and --machine.")
     static final class Add extends LiveCommand {
 
         @Parameters(
@@ -79,6 +80,12 @@ public final class HoldCommand {
         private @Nullable String role;
 
         @Option(
+                names = "--application",
+                paramLabel = "NAME",
+                description = "hold only this application, and the restarts that would interrupt it")
+        private @Nullable String application;
+
+        @Option(
                 names = "--machine",
                 paramLabel = "MACHINE",
                 description = "hold only this machine; its cluster peers go on")
@@ -110,6 +117,9 @@ public final class HoldCommand {
                     .put("cluster", cluster)
                     .put("role", role)
                     .put("machine", machine);
+            if (application != null) {
+                body.put("application", application);
+            }
             if (letRingsContinue) {
                 body.put("letRingsContinue", true);
             }
@@ -135,6 +145,7 @@ public final class HoldCommand {
                     || !until.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}")
                     || cluster != null
                     || role != null
+                    || application != null
                     || machine != null) {
                 throw Failure.badInput(
                         "--from needs the last day, such as --until 2027-01-06, and can be narrowed only by --ring");
@@ -176,8 +187,14 @@ public final class HoldCommand {
                                     old.cluster(),
                                     old.role(),
                                     old.machine(),
-                                    old.exceptMachine())
-                            .equals(Arrays.asList(end, ring, cluster, role, machine, null));
+                                    old.exceptMachine(),
+                                    applicationKey(old.application()))
+                            .equals(Arrays.asList(
+                                    end, ring, cluster, role, machine, null, applicationKey(application)));
+        }
+
+        private static @Nullable String applicationKey(@Nullable String name) {
+            return name == null ? null : Names.key(name);
         }
     }
 
@@ -264,6 +281,7 @@ public final class HoldCommand {
                             scope("ring", hold.ring()),
                             scope("cluster", hold.cluster()),
                             scope("role", hold.role()),
+                            scope("application", hold.application()),
                             scope("machine", hold.machine()))
                     .flatMap(Optional::stream)
                     .collect(Collectors.joining(", "));

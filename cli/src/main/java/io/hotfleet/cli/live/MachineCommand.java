@@ -250,6 +250,8 @@ public final class MachineCommand {
             if (row.patchGroup() != null) {
                 Terminal.field("Patch group", row.patchGroup());
             }
+            Terminal.field("Application", row.application());
+            Terminal.field("Needs", String.join(", ", row.needs()));
             Terminal.field("Product", row.product() + (row.productGuessed() ? " or later (a guess)" : ""));
             Terminal.field("Eligibility", "BLOCKED".equals(row.label()) ? "not eligible" : Terminal.word(row.label()));
             Terminal.field("Track", row.track());

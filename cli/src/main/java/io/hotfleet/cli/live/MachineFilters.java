@@ -63,6 +63,9 @@ final class MachineFilters {
     @Option(names = "--role", paramLabel = "ROLE", description = "machines with this role")
     private @Nullable String role;
 
+    @Option(names = "--application", paramLabel = "NAME", description = "the machines of an application")
+    private @Nullable String application;
+
     @Option(names = "--ring", paramLabel = "RING", description = "the machines of a ring")
     private @Nullable String ring;
 
@@ -104,6 +107,7 @@ final class MachineFilters {
         path = JsonApi.with(path, "cluster", cluster);
         path = JsonApi.with(path, "role", role);
         path = JsonApi.with(path, "ring", ring);
+        path = JsonApi.with(path, "application", application);
         path = JsonApi.with(path, "failed", failed ? "true" : null);
         path = JsonApi.with(path, "unhealthy", unhealthy ? "true" : null);
         path = JsonApi.with(path, "sort", constant(sort));

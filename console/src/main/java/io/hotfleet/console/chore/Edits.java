@@ -53,6 +53,9 @@ interface Edits {
 
     record Move(List<String> machines, String runsOn) {}
 
+    /// An empty value removes the present one.
+    record ApplicationEdit(List<String> machines, String application, List<String> needs) {}
+
     /// A limit that is null keeps its stored value.
     @RegisterForReflection
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -95,6 +98,10 @@ interface Edits {
     @POST
     @Path("fleets/{fleet}/machine-edits")
     void move(@PathParam("fleet") String fleet, Move move);
+
+    @POST
+    @Path("fleets/{fleet}/machine-edits")
+    void setApplication(@PathParam("fleet") String fleet, ApplicationEdit edit);
 
     @PUT
     @Path("fleets/{fleet}/witnesses/{cluster}")

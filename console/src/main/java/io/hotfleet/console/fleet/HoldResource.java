@@ -76,7 +76,8 @@ class HoldResource {
                 form.required("reason"),
                 end(form.text("until"), form.text("zone")),
                 form.text("machine"),
-                form.isSet("letRingsContinue"));
+                form.isSet("letRingsContinue"),
+                form.text("application"));
         return confirmations.orSave(fleet, submitted, PreviewRequest.placeHold(hold, request), () -> {
             restraints.place(fleet, hold, request);
             return Address.seeOther(PAGE, fleet);

@@ -81,6 +81,9 @@ public final class MachineFilter {
     public String ring;
 
     @RestQuery
+    public String application;
+
+    @RestQuery
     public String sort;
 
     @RestQuery
@@ -118,6 +121,7 @@ public final class MachineFilter {
         query.put("cluster", Address.orNull(cluster));
         query.put("role", Address.orNull(role));
         query.put("ring", Address.orNull(ring));
+        query.put("application", Address.orNull(application));
         query.put("sort", Address.orNull(sort));
         query.put("order", Address.orNull(order));
         query.put("after", Address.orNull(after));

@@ -66,6 +66,7 @@ class MachineListResource {
             "product",
             "cluster",
             "role",
+            "application",
             "ring",
             "compliance",
             "missing",

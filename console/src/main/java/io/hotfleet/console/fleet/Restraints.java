@@ -78,5 +78,6 @@ interface Restraints {
             String reason,
             Instant until,
             @JsonInclude(JsonInclude.Include.NON_NULL) String machine,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean letRingsContinue) {}
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean letRingsContinue,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String application) {}
 }

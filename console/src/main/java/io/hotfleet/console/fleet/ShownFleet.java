@@ -2,6 +2,7 @@ package io.hotfleet.console.fleet;
 
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.console.session.AsViewer;
+import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableFindings;
@@ -84,6 +85,10 @@ public class ShownFleet {
         return IntStream.range(0, policy.rings().size())
                 .mapToObj(policy::ringName)
                 .toList();
+    }
+
+    public List<String> applications() {
+        return Applications.of(own().definition().policy().allApplications()).names();
     }
 
     public TableFindings tables() {

@@ -14,6 +14,7 @@ import io.hotfleet.planner.machine.Node;
 import io.hotfleet.report.check.ComplianceReport;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param overdue whether it lacks a Windows update after its deadline
 /// @param exposure why it lacks a Windows update, or may lack one; absent if it has all that are for it
 /// @param standing null until [#with] has added it
+/// @param needs the machines, clusters and groups that it needs
 public record MachineRow(
         String machine,
         @Nullable String cluster,
@@ -70,9 +72,15 @@ public record MachineRow(
         boolean overdue,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean productGuessed,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ServerStatus standing) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ServerStatus standing,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String application,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> needs) {
     public static final String BASELINE_DUE = "BASELINE_DUE";
     public static final String CUMULATIVE_ONLY = "CUMULATIVE_ONLY";
+
+    public MachineRow {
+        needs = Objects.requireNonNullElse(needs, List.of());
+    }
 
     public enum Contact {
         /// It has sent a report or a heartbeat, and is not known to be down.
@@ -160,6 +168,8 @@ public record MachineRow(
                 overdue,
                 why,
                 productGuessed,
-                now);
+                now,
+                application,
+                needs);
     }
 }

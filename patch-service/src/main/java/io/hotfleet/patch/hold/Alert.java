@@ -79,6 +79,7 @@ record Alert(boolean firing, String name, String fleet, FleetHold hold, Instant 
                         null,
                         why,
                         false,
+                        null,
                         null),
                 end.isAfter(start) ? end : start);
     }

@@ -53,7 +53,7 @@ class HoldResource {
     @Path("{hold}")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "Place a hold on a fleet, or on a ring, cluster, role or machine",
+            summary = "Place a hold on a fleet, or on a ring, cluster, role, application or machine",
             description =
                     "The machines that it covers get no command and no slot, and commands whose installer has not begun are"
                             + " withdrawn. cluster may also name a stand-alone machine. until is a time of the fleet's clock, which only a simulation sets apart from real time."

@@ -26,7 +26,7 @@ final class InventoryCsv implements StreamingOutput {
 
     private static final String HEADER = "machine,cluster,product,status,gates,remedies,track,kb,compliance,contact,"
             + "lastSeen,failedKb,restarts,hotpatches,edition,build,vbs,cores,roles,unhealthy,ring,"
-            + "security,missing,restartPending,patchGroup\r\n";
+            + "security,missing,restartPending,patchGroup,application,needs\r\n";
 
     private final Function<PageRequest, MachinePage> pages;
     private MachinePage page;
@@ -91,7 +91,9 @@ final class InventoryCsv implements StreamingOutput {
                         row.security().state(),
                         words(row.security().missing().stream()),
                         row.security().restartPending(),
-                        row.patchGroup())
+                        row.patchGroup(),
+                        row.application(),
+                        words(row.needs().stream()))
                 .map(value -> CsvField.of(Objects.toString(value, "")))
                 .collect(Collectors.joining(",", "", "\r\n"));
     }

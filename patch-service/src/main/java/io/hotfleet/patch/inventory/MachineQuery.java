@@ -82,6 +82,10 @@ final class MachineQuery {
     @Nullable
     String role;
 
+    @QueryParam("application")
+    @Nullable
+    String application;
+
     @QueryParam("sort")
     @Nullable
     MachineColumn sort;
@@ -207,6 +211,7 @@ final class MachineQuery {
                 && is(kb, Objects.requireNonNullElse(row.kb(), UNKNOWN))
                 && is(product, row.product())
                 && is(cluster, row.cluster())
+                && (application == null || Names.same(application, row.application()))
                 && (ring == null || Names.same(ring, row.ring()));
     }
 

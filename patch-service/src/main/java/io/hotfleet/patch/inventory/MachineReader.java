@@ -327,7 +327,9 @@ final class MachineReader {
                 protection.isOverdue(inputs.product(), inEffect),
                 null,
                 known.isProductGuessed(),
-                null);
+                null,
+                topology.applications().applicationOf(row.getString(0)),
+                topology.applications().needsOf(row.getString(0)));
     }
 
     private List<OfferedUpdate> offered(Row row, List<StoredOffer> stored) {

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.monthly;
 
 import io.hotfleet.assessment.monthly.MachineLog;
+import io.hotfleet.domain.Names;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableFindings;
@@ -194,6 +195,9 @@ final class MachineLogs {
                 take(offers, machine),
                 row.getBoolean("searched"),
                 hold -> unit != null
+                        && (hold.application() == null
+                                || Names.same(
+                                        hold.application(), unit.member(machine).application()))
                         && new FleetHold(
                                         hold.subject(),
                                         hold.ring(),

@@ -221,6 +221,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
                         .put("cluster", hold.cluster())
                         .put("machine", hold.machine())
                         .put("exceptMachine", hold.exceptMachine())
+                        .put("application", hold.application())
                         .put("reason", hold.reason())
                         .put("letRingsContinue", hold.letRingsContinue())
                         .put("until", until));

@@ -1,6 +1,7 @@
 package io.hotfleet.domain.application;
 
 import io.hotfleet.domain.Names;
+import io.hotfleet.domain.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class Applications {
 
     public static final Applications NONE = new Applications(new TreeMap<>(String.CASE_INSENSITIVE_ORDER));
+
+    private static final int LISTED_MAX = 5;
 
     private record Values(@Nullable String application, List<String> needs) {
         static final Values NONE = new Values(null, List.of());
@@ -143,6 +146,22 @@ public final class Applications {
     /// The application's name as the fleet spells it.
     public Optional<String> find(String typed) {
         return Optional.ofNullable(spellings.get(Names.key(typed)));
+    }
+
+    /// The error for a name that is no application; empty if it is one.
+    public Optional<String> unknown(String typed) {
+        if (find(typed).isPresent()) {
+            return Optional.empty();
+        }
+        List<String> names = names();
+        String others = names.size() > LISTED_MAX ? " and %d more".formatted(names.size() - LISTED_MAX) : "";
+        String listed = names.isEmpty()
+                ? "give its machines that application first"
+                : "it has " + String.join(", ", names.subList(0, Math.min(LISTED_MAX, names.size()))) + others;
+        String hint = Spelling.nearest(typed, names)
+                .map("did you mean '%s'?"::formatted)
+                .orElse(listed);
+        return Optional.of("the fleet has no application '%s'; %s".formatted(typed, hint));
     }
 
     /// In order of name; empty for an unknown application.

@@ -55,6 +55,7 @@ public final class Holds {
         if (hold.ring() == null
                 && hold.role() == null
                 && hold.machine() == null
+                && hold.application() == null
                 && (hold.cluster() == null || in.members().hasCluster(hold.cluster()))) {
             return true;
         }

@@ -12,6 +12,7 @@ import java.util.Set;
 /// @param clusteredRoles number of clustered roles that live on it
 /// @param source where it looked for updates when it was entered; null where nobody knows
 /// @param unknownSince the minute of its registration, if its installed update was unknown then; otherwise NEVER
+/// @param application null if it belongs to none
 public record Member(
         int number,
         String name,
@@ -20,7 +21,8 @@ public record Member(
         int position,
         int clusteredRoles,
         UpdateSource source,
-        long unknownSince) {
+        long unknownSince,
+        String application) {
     public Member(
             int number,
             String name,
@@ -29,6 +31,6 @@ public record Member(
             int position,
             int clusteredRoles,
             UpdateSource source) {
-        this(number, name, product, roles, position, clusteredRoles, source, Minutes.NEVER);
+        this(number, name, product, roles, position, clusteredRoles, source, Minutes.NEVER, null);
     }
 }

@@ -289,13 +289,20 @@ public record LostProtections(
                         < before.topology().dependencies().links(machine).size();
     }
 
-    /// Only a ring or a role can stop covering a machine that stays. A held machine that leaves while another arrives
-    /// may only have a new name, which its hold does not know.
+    /// Only a ring, a role or an application can stop covering a machine that stays. A held machine that leaves while
+    /// another arrives may only have a new name, which its hold does not know.
     private List<Message> released() {
         Map<String, List<String>> released = new TreeMap<>();
         holds.stream()
                 .filter(hold -> hold.ring() != null || hold.role() != null)
                 .forEach(hold -> released.put(hold.hold(), noLonger(hold::covers)));
+        holds.stream()
+                .filter(hold -> hold.application() != null)
+                .forEach(hold -> released.merge(hold.hold(), leavingApplication(hold), (some, more) -> Stream.concat(
+                                some.stream(), more.stream())
+                        .distinct()
+                        .sorted()
+                        .toList()));
         if (!before.roster()
                 .machines
                 .keySet()
@@ -311,6 +318,17 @@ public record LostProtections(
         return released.entrySet().stream()
                 .filter(hold -> !hold.getValue().isEmpty())
                 .map(hold -> ChangeText.HOLD_LOSES.of(hold.getKey(), ChangeWords.names(hold.getValue())))
+                .toList();
+    }
+
+    private List<String> leavingApplication(FleetHold hold) {
+        return before.topology().applications().machinesOf(hold.application()).stream()
+                .flatMap(name -> before.topology().find(name).stream())
+                .filter(member -> hold.includes(member)
+                        && hold.covers(before.topology().unitOf(member.number()), before.policy()))
+                .flatMap(member -> after.topology().find(presentName.apply(member.name())).stream())
+                .filter(member -> !hold.includes(member))
+                .map(Member::name)
                 .toList();
     }
 

@@ -24,6 +24,7 @@ import java.time.Instant;
 /// @param message the reason as a code; null if a user has written it
 /// @param letRingsContinue whether later rings may open without its machines, unless those are pilots
 /// @param exceptMachine a machine that it leaves out; its cluster peers stay covered. Null for none
+/// @param application it covers only the machines of this one; their cluster peers go on. Null for all
 public record FleetHold(
         String hold,
         String ring,
@@ -35,7 +36,8 @@ public record FleetHold(
         String machine,
         @JsonInclude(JsonInclude.Include.NON_NULL) Message message,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean letRingsContinue,
-        @JsonInclude(JsonInclude.Include.NON_NULL) String exceptMachine) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) String exceptMachine,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String application) {
     public FleetHold(
             String hold,
             String ring,
@@ -45,7 +47,7 @@ public record FleetHold(
             Instant since,
             Instant until,
             String machine) {
-        this(hold, ring, cluster, role, reason, since, until, machine, null, false, null);
+        this(hold, ring, cluster, role, reason, since, until, machine, null, false, null, null);
     }
 
     public FleetHold(
@@ -58,19 +60,26 @@ public record FleetHold(
 
     /// @param member null for a neighbour of the cluster that is not registered
     boolean covers(Unit unit, Member member, Policy policy) {
-        return (member == null ? machine == null : includes(member.name())) && fits(unit, policy);
+        return (member == null ? coversWholeUnits() : includes(member)) && fits(unit, policy);
     }
 
-    private boolean includes(String name) {
-        return (machine == null || machine.equalsIgnoreCase(name)) && !name.equalsIgnoreCase(exceptMachine);
+    private boolean coversWholeUnits() {
+        return machine == null && application == null;
+    }
+
+    /// Whether the machine passes the conditions that concern single machines, and not their units.
+    public boolean includes(Member member) {
+        return (machine == null || machine.equalsIgnoreCase(member.name()))
+                && !member.name().equalsIgnoreCase(exceptMachine)
+                && (application == null || Names.same(application, member.application()));
     }
 
     /// Whether it covers any machine of the unit.
     public boolean covers(Unit unit, Policy policy) {
         // A cluster may consist only of neighbours, which are not its members.
         boolean coversAll =
-                machine == null && (exceptMachine == null || unit.members().isEmpty());
-        return (coversAll || unit.members().stream().map(Member::name).anyMatch(this::includes)) && fits(unit, policy);
+                coversWholeUnits() && (exceptMachine == null || unit.members().isEmpty());
+        return (coversAll || unit.members().stream().anyMatch(this::includes)) && fits(unit, policy);
     }
 
     private boolean fits(Unit unit, Policy policy) {
@@ -107,12 +116,23 @@ public record FleetHold(
     ///
     /// @param cluster null for the whole fleet
     public static FleetHold automatic(String name, String cluster, Message why, Instant since) {
-        return new FleetHold(name, null, cluster, null, why.toString(), since, null, null, why, false, null);
+        return new FleetHold(name, null, cluster, null, why.toString(), since, null, null, why, false, null, null);
     }
 
     public FleetHold because(Message why) {
         return new FleetHold(
-                hold, ring, cluster, role, why.toString(), since, until, machine, why, letRingsContinue, exceptMachine);
+                hold,
+                ring,
+                cluster,
+                role,
+                why.toString(),
+                since,
+                until,
+                machine,
+                why,
+                letRingsContinue,
+                exceptMachine,
+                application);
     }
 
     public Message why() {
@@ -134,11 +154,23 @@ public record FleetHold(
 
     public FleetHold ending(Instant end) {
         return new FleetHold(
-                hold, ring, cluster, role, reason, since, end, machine, message, letRingsContinue, exceptMachine);
+                hold,
+                ring,
+                cluster,
+                role,
+                reason,
+                since,
+                end,
+                machine,
+                message,
+                letRingsContinue,
+                exceptMachine,
+                application);
     }
 
     public FleetHold lettingRingsContinue(boolean lets) {
-        return new FleetHold(hold, ring, cluster, role, reason, since, until, machine, message, lets, exceptMachine);
+        return new FleetHold(
+                hold, ring, cluster, role, reason, since, until, machine, message, lets, exceptMachine, application);
     }
 
     /// The one machine or cluster that it names; null if there is none.
@@ -159,11 +191,29 @@ public record FleetHold(
                 machine == null ? null : name,
                 message,
                 letRingsContinue,
-                exceptMachine);
+                exceptMachine,
+                application);
     }
 
     public FleetHold except(String name) {
-        return new FleetHold(hold, ring, cluster, role, reason, since, until, machine, message, letRingsContinue, name);
+        return new FleetHold(
+                hold, ring, cluster, role, reason, since, until, machine, message, letRingsContinue, name, application);
+    }
+
+    public FleetHold ofApplication(String name) {
+        return new FleetHold(
+                hold,
+                ring,
+                cluster,
+                role,
+                reason,
+                since,
+                until,
+                machine,
+                message,
+                letRingsContinue,
+                exceptMachine,
+                name);
     }
 
     /// Whether it is a pause that Hotfleet itself has placed for this reason.

@@ -72,11 +72,13 @@ public final class Topology {
     /// By number; 0 is nobody's.
     ///
     /// @param kindOf places in `kinds`
+    /// @param applicationOf empty if the fleet has no applications
     record Machines(
             Names names,
             int[] unitOf,
             int[] kindOf,
             List<Kind> kinds,
+            String[] applicationOf,
             SortedMap<Integer, MachineClaim> claims,
             HostedMachines hosts,
             ControllerDomains controllers) {
@@ -133,7 +135,8 @@ public final class Topology {
                     kind.position(),
                     kind.clusteredRoles().size(),
                     kind.source(),
-                    kind.unknownSince());
+                    kind.unknownSince(),
+                    number < applicationOf.length ? applicationOf[number] : null);
         }
     }
 

@@ -57,6 +57,7 @@ public final class TopologyBuilder {
     private final VmMatcher vms;
     private List<Order> orders = List.of();
     private Applications applications = Applications.NONE;
+    private String[] applicationOf = {};
     private int reports;
 
     private record Order(List<Dependencies.Place> first, List<Dependencies.Place> then) {}
@@ -88,6 +89,7 @@ public final class TopologyBuilder {
         domains.putAll(built.domains);
         orders = built.orders;
         applications = built.applications;
+        applicationOf = built.applicationOf;
     }
 
     /// @param product of the machine; its clustered roles come with its cluster
@@ -251,6 +253,8 @@ public final class TopologyBuilder {
         Map<Integer, Integer> kept = keptRings;
         keptRings = Map.of();
         applications = registered(Applications.of(policy.allApplications()));
+        applicationOf = new String[applications.isEmpty() ? 0 : names.last() + 1];
+        applications.machines().forEach(name -> applicationOf[names.find(name)] = applications.applicationOf(name));
         return build(
                 revision,
                 new Source(this, policy, seed),
@@ -310,6 +314,7 @@ public final class TopologyBuilder {
                 unitOf,
                 kindOf,
                 List.copyOf(kinds),
+                applicationOf,
                 claims.open(machine -> kinds.get(kindOf[machine]).product()),
                 hosts,
                 controllers.domains());

@@ -161,7 +161,7 @@ class LateRingsTest extends FleetStory {
     @ValueSource(booleans = {false, true})
     void aHoldDecidesWhetherRingsContinue(boolean lets) {
         waves(2, 1, MONTHLY, AUTO, WAVES, CONTINUE);
-        fleet.hold(new FleetHold("h", null, "late-1", null, "audit", now, null, null, null, lets, null));
+        fleet.hold(new FleetHold("h", null, "late-1", null, "audit", now, null).lettingRingsContinue(lets));
         begin();
         assertThat(at(APP_NIGHT)).hasSize(lets ? 1 : 0);
         fleet.lift("h");

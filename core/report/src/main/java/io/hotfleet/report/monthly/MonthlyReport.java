@@ -156,7 +156,7 @@ public record MonthlyReport(
         POWER_LOSS
     }
 
-    /// An approval, a ticket or an exception. Ring, cluster, role and machine narrow it.
+    /// An approval, a ticket or an exception. Ring, cluster, role, application and machine narrow it.
     ///
     /// @param subject a hold's name, a KB or a rollout; empty for the pause of the fleet
     /// @param by null for the policy and for automatic decisions; empty if unknown
@@ -177,7 +177,8 @@ public record MonthlyReport(
             Instant since,
             @Nullable Instant until,
             @Nullable Instant ended,
-            @Nullable String exceptMachine) {
+            @Nullable String exceptMachine,
+            @Nullable String application) {
 
         /// Whether the subject is a monthly or out-of-band rollout of the product.
         public boolean concerns(String product) {

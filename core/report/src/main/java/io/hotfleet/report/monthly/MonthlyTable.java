@@ -322,6 +322,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                         one.ring() == null ? null : tr("ring %s", one.ring()),
                         one.cluster(),
                         one.role() == null ? null : tr("role %s", one.role()),
+                        one.application() == null ? null : tr("application %s", one.application()),
                         one.machine(),
                         one.exceptMachine() == null ? null : tr("except %s", one.exceptMachine()))
                 .filter(Objects::nonNull)

@@ -100,6 +100,7 @@ class MonthlyDocumentTest {
                     FROM,
                     null,
                     null,
+                    null,
                     null)),
             List.of(new MonthlyRecord(
                     MonthlyRecordKind.HOLD,
@@ -112,6 +113,7 @@ class MonthlyDocumentTest {
                     "<script>year-end",
                     FROM,
                     TO,
+                    null,
                     null,
                     null)),
             0,
@@ -252,8 +254,8 @@ class MonthlyDocumentTest {
     }
 
     private static MonthlyReport with(MonthlyRecordKind kind, String text, Instant ended) {
-        MonthlyRecord exception =
-                new MonthlyRecord(kind, "KB5131080", null, null, null, null, "dba", text, FROM, null, ended, null);
+        MonthlyRecord exception = new MonthlyRecord(
+                kind, "KB5131080", null, null, null, null, "dba", text, FROM, null, ended, null, null);
         return new MonthlyReport(
                 "contoso",
                 REPORT.month(),

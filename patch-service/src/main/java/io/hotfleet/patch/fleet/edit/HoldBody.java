@@ -20,7 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// A hold or a freeze. Without ring, cluster, role and machine it is for the whole fleet.
+/// A hold or a freeze. Without ring, cluster, role, application and machine it is for the whole fleet.
 ///
 /// @param until on the fleet's clock; null for until it is lifted
 @NullMarked
@@ -46,7 +46,11 @@ public record HoldBody(
         Boolean letRingsContinue,
 
         @Schema(description = "A machine that the hold does not cover") @Nullable
-        String exceptMachine) {
+        String exceptMachine,
+
+        @Schema(description = "Hold only the machines of this application. What would interrupt them waits too")
+        @Nullable
+        String application) {
 
     /// Places it in a fleet, or in a preview's copy.
     public FleetHold place(FleetTransaction in, FleetDefinition definition, String name, String by) {
@@ -77,7 +81,15 @@ public record HoldBody(
                         until,
                         machine)
                 .lettingRingsContinue(Boolean.TRUE.equals(letRingsContinue))
-                .except(exceptMachine);
+                .except(exceptMachine)
+                .ofApplication(
+                        application == null
+                                ? null
+                                : in.model()
+                                        .topology()
+                                        .applications()
+                                        .find(application)
+                                        .orElse(application));
         if (exceptMachine != null) {
             HoldErrors.checkException(hold, in.model());
         }
@@ -97,9 +109,9 @@ public record HoldBody(
     }
 
     private FleetHold freeze(Freezes freezes, String name) {
-        if (Stream.of(cluster, role, machine, until).anyMatch(Objects::nonNull)) {
+        if (Stream.of(cluster, role, application, machine, until).anyMatch(Objects::nonNull)) {
             throw ProblemException.invalid(
-                    "/from", "makes a freeze, which cannot have cluster, role, machine or until");
+                    "/from", "makes a freeze, which cannot have cluster, role, application, machine or until");
         }
         if (Boolean.TRUE.equals(letRingsContinue)) {
             throw ProblemException.invalid("/letRingsContinue", "does not apply to a freeze");

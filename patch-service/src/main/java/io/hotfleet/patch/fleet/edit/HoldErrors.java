@@ -51,6 +51,13 @@ final class HoldErrors {
             given.add("role '%s'".formatted(hold.role()));
             roleFault(hold.role(), units).ifPresent(detail -> faults.add(Fault.at("/role", detail)));
         }
+        if (hold.application() != null) {
+            given.add("application '%s'".formatted(hold.application()));
+            known.topology()
+                    .applications()
+                    .unknown(hold.application())
+                    .ifPresent(detail -> faults.add(Fault.at("/application", detail)));
+        }
         if (hold.machine() != null) {
             given.add("machine '%s'".formatted(hold.machine()));
             machineFault(hold.machine(), known).ifPresent(detail -> faults.add(Fault.at("/machine", detail)));

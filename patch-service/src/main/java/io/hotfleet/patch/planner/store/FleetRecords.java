@@ -26,7 +26,7 @@ public record FleetRecords(Transaction transaction, int fleet) {
             select kind, subject, scope[1], scope[2], scope[3], scope[4], actor,
               case kind when 'TICKET' then coalesce(note, part) else note end, began, until,
               case when ended < $4 and (kind <> 'HOLD' or part = '' or ended <= fleet_minute($1)) then ended end,
-              scope[5]
+              scope[5], scope[6]
             from fleet_record where fleet = $1 and began < $4 and (kind <> 'HOLD' or part = '' or began <= fleet_minute($1)) and case
               when kind in ('APPROVAL', 'TICKET', 'SKIP', 'ACCEPTED', 'ROLLOUT_ABORTED', 'ROLLOUT_UNDONE')
               then left(subject, 7) = $2 or left(subject, 7) < $2 and began >= $3
@@ -79,7 +79,8 @@ public record FleetRecords(Transaction transaction, int fleet) {
                         Minutes.instant(row.getInteger(8)),
                         Sql.instant(row, 9),
                         row.getInteger(10) == null ? null : Minutes.instant(row.getInteger(10)),
-                        row.getString(11)),
+                        row.getString(11),
+                        row.getString(12)),
                 fleet,
                 month.toString(),
                 from,

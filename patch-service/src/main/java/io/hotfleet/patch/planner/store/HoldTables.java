@@ -30,13 +30,13 @@ import java.util.stream.Stream;
 public record HoldTables(Transaction transaction, int fleet) implements HoldStore {
 
     private static final String ALL =
-            "select name, ring, cluster, role, reason, since, until, machine, message, let_rings_continue, except_machine from hold where fleet = $1 order by name";
+            "select name, ring, cluster, role, reason, since, until, machine, message, let_rings_continue, except_machine, application from hold where fleet = $1 order by name";
     private static final String PUT = """
-            insert into hold (fleet, name, ring, cluster, role, reason, since, until, machine, message, placed_by, let_rings_continue, except_machine)
-            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+            insert into hold (fleet, name, ring, cluster, role, reason, since, until, machine, message, placed_by, let_rings_continue, except_machine, application)
+            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)
             on conflict (fleet, name) do update set ring = $3, cluster = $4, role = $5, reason = $6, since = $7, until = $8,
               machine = $9, message = $10, placed_by = coalesce($11, hold.placed_by),
-              let_rings_continue = $12, except_machine = $13""";
+              let_rings_continue = $12, except_machine = $13, application = $14""";
     private static final String REMOVE = "delete from hold where fleet = $1 and name = $2";
     private static final String APPROVED = "select rollout from approval where fleet = $1";
     private static final String APPROVALS =
@@ -82,7 +82,8 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
                         row.getString(7),
                         MessageColumn.read(row.getString(8)),
                         row.getBoolean(9),
-                        row.getString(10)),
+                        row.getString(10),
+                        row.getString(11)),
                 fleet);
     }
 
@@ -106,7 +107,8 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
                 MessageColumn.write(hold.message()),
                 by,
                 hold.letRingsContinue(),
-                hold.exceptMachine());
+                hold.exceptMachine(),
+                hold.application());
     }
 
     @Override

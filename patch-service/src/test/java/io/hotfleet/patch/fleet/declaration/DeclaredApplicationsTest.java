@@ -9,9 +9,16 @@ import io.hotfleet.domain.application.Applications;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.planner.action.Holds;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.registry.ApplicationChange;
 import io.hotfleet.planner.registry.MachineRemoval;
+import io.hotfleet.planner.restart.FleetHold;
+import io.hotfleet.planner.restart.Restraints;
+import io.hotfleet.planner.unit.Unit;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -141,6 +148,34 @@ class DeclaredApplicationsTest {
         assertThat(live.apply(false, ERP).review().risks()).isEmpty();
         ApplicationChange.apply(live.fleet, List.of("erp-app"), "crm", null);
         assertThat(new FleetExport(live.fleet, live.facts).text()).doesNotContain("erp-db");
+    }
+
+    @Test
+    void machineThatLeavesAHeldApplicationIsARisk() {
+        new Holds(live.fleet).place(hold("erp"));
+
+        assertThat(risks(live.apply(false, ERP.replace("erp-web, application: erp", "erp-web, application: shop"))))
+                .singleElement()
+                .asString()
+                .contains("close")
+                .endsWith("erp-web");
+    }
+
+    @Test
+    void holdOfAnApplicationLetsTheOtherNodesOfItsClusterGoOn() {
+        live.apply(false, ERP + "clusters: [{name: sql, nodes: [{name: sql-1, application: bi}, sql-2]}]");
+        Unit cluster = live.fleet.model().topology().clusters().findAny().orElseThrow();
+        Restraints restraints = new Restraints(List.of(hold("BI")), Map.of(), Set.of(), Map.of());
+
+        assertThat(cluster.members())
+                .filteredOn(
+                        node -> restraints.hold(cluster, node, live.policy()).isPresent())
+                .map(Member::name)
+                .containsExactly("sql-1");
+    }
+
+    private static FleetHold hold(String application) {
+        return new FleetHold("close", null, null, null, "audit", FilesInMemory.NOW, null).ofApplication(application);
     }
 
     private Applications applications() {

@@ -296,8 +296,7 @@ class OmissionsAndEditsTest {
     private void holdAMemberOfAGroup() {
         live.apply(false, SET_UP, JANUARY);
         live.fleet.register(new MachineGroup("shop", MachineGroup.Kind.GENERAL, List.of("web01", "web02")));
-        live.fleet.hold(new FleetHold(
-                "repair", null, null, null, "repair", FilesInMemory.NOW, null, "web02", null, false, null));
+        live.fleet.hold(new FleetHold("repair", null, null, null, "repair", FilesInMemory.NOW, null, "web02"));
     }
 
     @ParameterizedTest

@@ -188,6 +188,9 @@ class FormsInBrowserTest {
                 new FormWalk("witness", FLEET + "/services/witness?cluster=sql")
                         .field("witness", "file-share")
                         .field("host", "\\\\FILES-#.corp.example\\witness$", "flies-1"),
+                new FormWalk("application", FLEET + "/machines/web-#")
+                        .field("application", "Shop & more #")
+                        .field("needs", "SQL, files-#", "flies-1", "web-1"),
                 new FormWalk("selection", FLEET + "/machines").pressing("[formaction$='/ring/preview']"),
                 new FormWalk("chore", FLEET + "/machines")
                         .after(selecting("Change the ring"))

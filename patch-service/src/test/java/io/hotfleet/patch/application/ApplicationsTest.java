@@ -1,0 +1,103 @@
+package io.hotfleet.patch.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.patch.rollout.LiveTest;
+import io.hotfleet.patch.testing.Api;
+import io.quarkus.test.junit.QuarkusTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Applications and needs over REST, in a month in which every machine restarts.
+@QuarkusTest
+class ApplicationsTest extends LiveTest {
+    private static final String ERP = "ERP & Co";
+
+    @BeforeEach
+    void createFleet() {
+        inJanuary("{'rings': [{'name': 'all', 'sharePercent': 100}]}")
+                .machines(null, List.of("db", "app", "web", "other"));
+        edit(Map.of("machines", List.of("app"), "application", ERP, "needs", List.of("DB")))
+                .ok();
+        edit(Map.of("machines", List.of("web"), "application", "erp & co", "needs", List.of("app")))
+                .ok();
+    }
+
+    @Test
+    void listShowsAndFiltersThem() {
+        JsonNode found = get("/inventory?application=erp");
+        assertThat(found.get("total").asInt()).isZero();
+
+        edit(Map.of("machines", List.of("db", "app"), "application", "erp")).ok();
+
+        assertThat(get("/inventory?application=ERP").findValuesAsText("machine"))
+                .containsExactly("app", "db");
+        assertThat(get("/inventory/app").at("/machine/needs").toString()).isEqualTo("[\"db\"]");
+        assertThat(get("/inventory/web").at("/machine/application").asText()).isEqualTo(ERP);
+    }
+
+    @Test
+    void emptyValuesRemoveThem() {
+        edit(Map.of("machines", List.of("app", "web"), "application", "", "needs", List.of()))
+                .ok();
+
+        assertThat(get("/policy").has("applications")).isFalse();
+    }
+
+    @Test
+    void mistakesNameTheirField() {
+        assertThat(refusal(edit(Map.of("machines", List.of("other"), "needs", List.of("wep")))))
+                .contains("/needs", "did you mean web?");
+        assertThat(refusal(edit(Map.of("machines", List.of("db"), "needs", List.of("web")))))
+                .contains("db → web → app → db");
+        assertThat(refusal(edit(Map.of("machines", List.of("db"), "application", "two\nlines"))))
+                .contains("/application");
+        assertThat(refusal(Api.put(
+                        fleet.path("/policy"),
+                        Map.of("applications", List.of(Map.of("machines", List.of("wep"), "application", "x"))))))
+                .contains("/applications", "did you mean web?");
+        assertThat(refusal(Api.put(fleet.path("/holds/close"), Map.of("application", "ERP & C", "reason", "close"))))
+                .contains("/application", "did you mean 'ERP & Co'?");
+    }
+
+    @Test
+    void holdCoversTheApplicationAndIsReported() {
+        edit(Map.of("machines", List.of("app"), "needs", List.of())).ok();
+
+        Api.put(fleet.path("/holds/close"), Map.of("application", "erp & co", "reason", "month-end close"))
+                .ok();
+        settle(Duration.ofMinutes(1));
+
+        assertThat(commanded()).containsExactlyInAnyOrder("db", "other");
+        assertThat(get("/holds").findValuesAsText("application")).containsExactly(ERP);
+        JsonNode report = get("/monthly-reports/2025-01");
+        assertThat(report.at("/exceptions/0/application").asText()).isEqualTo(ERP);
+        assertThat(report.get("machines").valueStream())
+                .filteredOn(machine -> !machine.get("exceptions").isEmpty())
+                .map(machine -> machine.get("name").asText())
+                .containsExactly("app", "web");
+    }
+
+    private List<String> commanded() {
+        return fleet.commands().stream()
+                .map(command -> command.get("machine").asText())
+                .toList();
+    }
+
+    private Api.Answer edit(Map<String, Object> body) {
+        return Api.post(fleet.path("/machine-edits"), body);
+    }
+
+    private JsonNode get(String path) {
+        return Api.get(fleet.path(path));
+    }
+
+    private static String refusal(Api.Answer answer) {
+        assertThat(answer.status()).isEqualTo(400);
+        return answer.body().toString();
+    }
+}
