@@ -3,8 +3,10 @@ package io.hotfleet.cli.live;
 import io.hotfleet.api.RequestView;
 import io.hotfleet.planner.machine.RequestStep;
 import io.hotfleet.planner.rollout.MachineRequest.RequestState;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Requests to act now, as text.
 final class RequestText {
@@ -42,10 +44,8 @@ final class RequestText {
         }
         table.compact().print("None of these machines has the update.");
         for (RequestView.RequestedMachine one : request.machines()) {
-            if (one.guests() != null) {
-                Terminal.line(
-                        "These guests go down with %s: %s".formatted(one.machine(), String.join(", ", one.guests())));
-            }
+            printAffected("These guests go down with %s: %s", one.machine(), one.guests());
+            printAffected("These servers are interrupted when %s restarts: %s", one.machine(), one.interrupted());
         }
         if (request.restartedAgain() != null) {
             Terminal.line("A request that is still running has already restarted these, and they would restart again: "
@@ -58,6 +58,12 @@ final class RequestText {
                             count(request.others(), "machine"),
                             String.join(", ", request.otherNames()),
                             request.others() > request.otherNames().size() ? ", ..." : ""));
+        }
+    }
+
+    private static void printAffected(String sentence, String machine, @Nullable List<String> affected) {
+        if (affected != null && !affected.isEmpty()) {
+            Terminal.line(sentence.formatted(machine, String.join(", ", affected)));
         }
     }
 

@@ -14,7 +14,9 @@ import io.hotfleet.report.rehearsal.FirstPage;
 import io.hotfleet.report.rehearsal.Headline;
 import io.hotfleet.report.rehearsal.Report;
 import io.hotfleet.report.rehearsal.WorkListSection;
+import io.hotfleet.report.section.ApplicationOutageTable;
 import io.hotfleet.report.section.LateWords;
+import io.hotfleet.report.section.Section;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Sentence;
 import io.hotfleet.report.wording.Words;
@@ -34,6 +36,8 @@ import org.jspecify.annotations.NullMarked;
 @TemplateExtension
 @RegisterResources(globs = {"report/*", "report/de/*"})
 final class Translations {
+    private static final int OUTAGES_MAX = 100;
+
     private Translations() {}
 
     static String translated(String english, @TemplateAttribute("locale") Object locale) {
@@ -84,6 +88,15 @@ final class Translations {
 
     static RawString asTimeline(UpdatePlan plan, @TemplateAttribute("locale") Object locale) {
         return new RawString(PlanReport.timeline(plan, language(locale)));
+    }
+
+    static String outagesTitle(UpdatePlan plan, @TemplateAttribute("locale") Object locale) {
+        return language(locale).render(ApplicationOutageTable::title);
+    }
+
+    static Section.Table outageTable(UpdatePlan plan, @TemplateAttribute("locale") Object locale) {
+        return language(locale)
+                .render(() -> ApplicationOutageTable.of(plan.outages(), PlanReport.zone(plan), OUTAGES_MAX));
     }
 
     static String inWordsOf(LateMachines group, UpdatePlan plan, @TemplateAttribute("locale") Object locale) {

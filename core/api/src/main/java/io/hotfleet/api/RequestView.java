@@ -66,7 +66,10 @@ public record RequestView(
             String patchGroup,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            List<String> guests) {
+            List<String> guests,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            List<String> interrupted) {
 
         public @Nullable String ringLabel() {
             return TableFindings.label(patchGroup, ring);

@@ -24,10 +24,20 @@ public record Scenario(
         List<Faulty> faulty,
         HotpatchModel model,
         Map<ScenarioFigure, Long> expect,
+        Reconnecting reconnecting,
         List<FileEvent> events) {
 
     /// @param text a valid `KB[:FAULT][@ROLE][+DELAY]`
     public record Faulty(FileLocation place, String text) {}
+
+    /// @param doesNotReconnect applications
+    /// @param scripts the machines that have a reconnect script
+    public record Reconnecting(List<Named> doesNotReconnect, List<Named> scripts) {
+        public static final Reconnecting NONE = new Reconnecting(List.of(), List.of());
+    }
+
+    /// A name as the file spells it.
+    public record Named(FileLocation place, String name) {}
 
     /// @throws FleetInvalid if the files have none
     public static Scenario of(Fleet files) {
@@ -54,7 +64,7 @@ public record Scenario(
     }
 
     public Scenario with(List<FileEvent> others) {
-        return new Scenario(place, from, to, seed, faulty, model, expect, others);
+        return new Scenario(place, from, to, seed, faulty, model, expect, reconnecting, others);
     }
 
     /// @param what completes "the scenario section …"

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 class PackageOrderTest {
     private static final List<String> ORDER = List.of("""
- policy entitlement machine wait cluster unit topology ring restart selection decision intake rollout
+ policy entitlement machine wait cluster unit topology outage ring restart selection decision intake rollout
  state summary progress problem slot action month registry round memory simulation ahead""".split("\\s"));
 
     private static final JavaClasses ENGINE = new ClassFileImporter().importPath("target/classes");

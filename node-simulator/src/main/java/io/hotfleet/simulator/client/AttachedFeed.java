@@ -43,6 +43,10 @@ public interface AttachedFeed {
     @Path("fleets/{fleet}/machines/{machine}/offered-updates")
     void offered(@PathParam("fleet") FleetId fleet, @PathParam("machine") String machine, Search search);
 
+    @PUT
+    @Path("fleets/{fleet}/machines/{machine}/agent")
+    void status(@PathParam("fleet") FleetId fleet, @PathParam("machine") String machine, Status status);
+
     @POST
     @Path("fleets/{fleet}/heartbeats")
     void heartbeats(@PathParam("fleet") FleetId fleet, List<Patch.MachineRef> machines);
@@ -72,6 +76,8 @@ public interface AttachedFeed {
                     seen.events());
         }
     }
+
+    record Status(String version, String mode, boolean reconnectScript) {}
 
     record Managed(boolean simulated, ManagedDefinition definition) {}
 

@@ -65,7 +65,7 @@ class ScenarioVerdicts {
         return store.verdict(number).orElseGet(() -> {
             ScenarioRun run = store.run(number).orElseThrow(() -> noScenario(id));
             if (!progress.hasEnded(present)) {
-                Judgement none = new Judgement(Map.of(), List.of(), List.of(), List.of());
+                Judgement none = new Judgement(Map.of(), List.of(), List.of(), List.of(), List.of());
                 return run.terms().verdict(id.value(), number, present.now(), none, List.of(), List.of());
             }
             // The clock may have moved to the end since it was read.
@@ -113,6 +113,7 @@ class ScenarioVerdicts {
                                     node,
                                     NodeRequests.of(node, entries),
                                     NodeRequests.refusals(entries),
+                                    NodeRequests.reconnections(entries),
                                     run.terms().end())));
         }
         EndedScenario ended = new EndedScenario(

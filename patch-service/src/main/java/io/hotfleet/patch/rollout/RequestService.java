@@ -8,6 +8,7 @@ import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.Refusals;
 import io.hotfleet.patch.planner.store.RequestTables;
 import io.hotfleet.planner.action.MachineRequests;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.RequestStep;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.MachineRequest;
@@ -16,6 +17,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutEvent;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
@@ -24,6 +26,7 @@ import io.hotfleet.rest.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -149,9 +152,13 @@ class RequestService {
                 .map(member -> in.policy()
                         .ringName(in.topology().unitOf(member.number()).ring()))
                 .orElse(null);
-        List<String> guests = in.topology()
-                .find(part.machine())
-                .filter(member -> part.steps().stream().anyMatch(RequestStep::restart))
+        Optional<Member> restarting = in.topology().find(part.machine()).filter(member -> part.steps().stream()
+                .anyMatch(RequestStep::restart));
+        List<String> interrupted = restarting
+                .map(member -> interruptedBy(member, in.topology()))
+                .filter(names -> !names.isEmpty())
+                .orElse(null);
+        List<String> guests = restarting
                 .map(member -> in.topology().guestsOf(member.number()))
                 .filter(names -> !names.isEmpty())
                 .orElse(null);
@@ -164,6 +171,14 @@ class RequestService {
                 obstacle == null ? null : obstacle.reason(),
                 obstacle == null ? null : obstacle.message(),
                 patchGroup,
-                guests);
+                guests,
+                interrupted);
+    }
+
+    private static List<String> interruptedBy(Member restarting, Topology topology) {
+        return topology.dependencies().needs().interruptedBy(restarting.number()).stream()
+                .map(one -> topology.machine(one.server().machine()).name())
+                .distinct()
+                .toList();
     }
 }

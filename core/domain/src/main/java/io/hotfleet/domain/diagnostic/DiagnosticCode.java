@@ -448,6 +448,11 @@ public enum DiagnosticCode {
     PLAN_GUESTS_OUTSIDE_WINDOW(
             WARNING, "A host restarts in its own window, so these guests go down outside theirs: {machines}"),
     PLAN_GUESTS_GO_DOWN(INFO, "These guests go down when {host} restarts: {machines}"),
+    PLAN_NOT_RECONNECTED(
+            WARNING,
+            "The restart of {server} interrupts {machines}, and no restart or known reconnect script follows in that night. If the application does not reconnect by itself, install the agent there with -ReconnectScript."),
+    PLAN_INTERRUPTED_OUTSIDE_WINDOW(
+            WARNING, "{server} restarts in its own window, so it interrupts these servers outside theirs: {machines}"),
     PLAN_FORECAST(
             WARNING,
             "The catalogue does not have all updates from {month} on. The plan assumes that they follow Microsoft's schedule and are imported on time. A hotpatch month can still become a baseline, with restarts."),

@@ -18,12 +18,21 @@ public enum ScenarioFigure {
     /// Machines that a faulty update harmed.
     HARMED("harmed"),
     /// Machines that are down, or outside their cluster, when the scenario ends.
-    DOWN_AT_END("downAtEnd");
+    DOWN_AT_END("downAtEnd"),
+    /// Minutes in which an application does not serve, summed over the applications.
+    APPLICATION_DOWN_MINUTES("applicationDownMinutes"),
+    /// Interruptions of a server that does not reconnect by itself, with no restart or script later in that night.
+    NOT_RECONNECTED("notReconnected");
 
     private final String key;
 
     ScenarioFigure(String key) {
         this.key = key;
+    }
+
+    /// A fleet without applications has such a figure only if its scenario sets a limit for it.
+    public boolean isOfApplications() {
+        return this == APPLICATION_DOWN_MINUTES || this == NOT_RECONNECTED;
     }
 
     /// Its name in fleet files and verdicts.

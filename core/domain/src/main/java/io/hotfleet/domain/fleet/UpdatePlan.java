@@ -3,6 +3,7 @@ package io.hotfleet.domain.fleet;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param problems those that the fleet has now; absent if there are none
 /// @param days for `month`, and for earlier months whose release is still to come
 /// @param patchGroups by machine, of those whose ring has another name
+/// @param outages of applications, the earliest first; absent if there are none
 @NullMarked
 public record UpdatePlan(
         String fleet,
@@ -50,11 +52,13 @@ public record UpdatePlan(
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FleetProblem> problems,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectionDays> days,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> patchGroups) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> patchGroups,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ApplicationOutage> outages) {
     private static final int MORNING_HOUR = 6;
 
     public UpdatePlan {
         patchGroups = patchGroups == null ? Map.of() : patchGroups;
+        outages = outages == null ? List.of() : outages;
         days = days == null ? List.of() : days;
         problems = problems == null ? List.of() : problems;
     }
@@ -71,7 +75,8 @@ public record UpdatePlan(
             List<Diagnostic> diagnostics,
             List<String> warnings,
             @Nullable List<LateMachines> late,
-            List<ProtectionDays> days) {
+            List<ProtectionDays> days,
+            List<ApplicationOutage> outages) {
         this(
                 fleet,
                 month,
@@ -86,7 +91,8 @@ public record UpdatePlan(
                 late,
                 List.of(),
                 days,
-                Map.of());
+                Map.of(),
+                outages);
     }
 
     @Schema(name = "PlannedAction")
@@ -218,7 +224,8 @@ public record UpdatePlan(
                 late,
                 present,
                 days,
-                patchGroups);
+                patchGroups,
+                outages);
     }
 
     public UpdatePlan withPatchGroups(TableFindings found) {
@@ -236,7 +243,8 @@ public record UpdatePlan(
                 late,
                 problems,
                 days,
-                found.groupByMachine());
+                found.groupByMachine(),
+                outages);
     }
 
     public String ringLabel(Entry entry) {

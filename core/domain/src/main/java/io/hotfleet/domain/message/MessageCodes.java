@@ -9,6 +9,7 @@ import java.util.Map;
 public final class MessageCodes {
     static final Map<String, MessageCode> ALL = byName(
             ActionText.values(),
+            ApplicationOutageText.values(),
             ChangeText.values(),
             CheckText.values(),
             CommonText.values(),

@@ -149,7 +149,7 @@ final class MachineEntry {
         }
     }
 
-    private static String label(Value value) {
+    static String label(Value value) {
         return value instanceof Value.Scalar scalar && scalar.content() instanceof Number number
                 ? number.toString()
                 : value.asWritten(Names.SPELLING, Names.ACCEPTED);

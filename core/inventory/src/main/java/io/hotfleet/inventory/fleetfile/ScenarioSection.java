@@ -21,7 +21,9 @@ import org.jspecify.annotations.NullMarked;
 final class ScenarioSection {
     private static final int MONTHS_MAX = 24;
     private static final int FAULTY_MAX = 100;
-    private static final List<String> FIELDS = List.of("from", "to", "seed", "faulty", "model", "expect");
+    private static final int NAMES_MAX = 10_000;
+    private static final List<String> FIELDS =
+            List.of("from", "to", "seed", "faulty", "model", "expect", "doesNotReconnect", "reconnectScripts");
     private static final Pattern MONTH = Pattern.compile("20[0-9]{2}-(0[1-9]|1[0-2])");
     private static final String MONTH_ACCEPTED = "a month such as 2026-10";
     private static final Pattern ANY_TEXT = Pattern.compile(".{1,200}");
@@ -44,6 +46,8 @@ final class ScenarioSection {
         Value faulty = fields.get("faulty");
         Value model = fields.get("model");
         Value expect = fields.get("expect");
+        Value applications = fields.get("doesNotReconnect");
+        Value scripts = fields.get("reconnectScripts");
         return new Scenario(
                 value.place().fileAndLine(),
                 from,
@@ -52,7 +56,24 @@ final class ScenarioSection {
                 faulty == null ? List.of() : faulty(faulty),
                 model == null ? HotpatchModel.SCENARIO_DEFAULT : model(model),
                 expect == null ? Map.of() : limits(expect),
+                new Scenario.Reconnecting(
+                        applications == null ? List.of() : applications(applications),
+                        scripts == null ? List.of() : machines(scripts)),
                 List.of());
+    }
+
+    private static List<Scenario.Named> applications(Value value) {
+        List<Value> items =
+                value instanceof Value.Scalar ? List.of(value) : value.list(NAMES_MAX, "a list of applications");
+        return items.stream()
+                .map(item -> new Scenario.Named(item.place().fileAndLine(), MachineEntry.label(item)))
+                .toList();
+    }
+
+    private static List<Scenario.Named> machines(Value value) {
+        return GroupEntry.names(value, NAMES_MAX).stream()
+                .map(member -> new Scenario.Named(member.place().fileAndLine(), member.name()))
+                .toList();
     }
 
     private static List<Scenario.Faulty> faulty(Value value) {

@@ -45,7 +45,9 @@ public record UpdateCommand(
     public enum Action {
         INSTALL,
         FIX,
-        UNINSTALL
+        UNINSTALL,
+        /// Run the reconnect script. Only a machine that has stated one gets this.
+        RECONNECT
     }
 
     public UpdateCommand {
@@ -54,6 +56,10 @@ public record UpdateCommand(
 
     public boolean hotpatches() {
         return "HOTPATCH".equals(contents);
+    }
+
+    public boolean reconnects() {
+        return action == Action.RECONNECT;
     }
 
     public boolean uninstalls() {

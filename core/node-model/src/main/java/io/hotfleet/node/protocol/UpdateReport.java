@@ -87,7 +87,8 @@ public record UpdateReport(
         OFFLINE,
         ONLINE,
         PROGRESS,
-        DEFERRED
+        DEFERRED,
+        RECONNECTED
     }
 
     public record OtherReport(String kb, String outcome) {}

@@ -223,6 +223,7 @@ public final class Node {
             }
             case NodeInput.WithdrawalAsked unused -> withdraw(atSeconds, afterRestart(atSeconds));
             case NodeInput.RemovalAsked(String kb) -> remove(kb, atSeconds, afterRestart(atSeconds));
+            case NodeInput.ReconnectScriptRan unused -> {}
             case NodeInput.Entitled entitled -> device.entitledUntilSeconds = entitled.untilSeconds();
             case NodeInput.VbsSwitched vbs -> device.vbs = device.vbs.with(vbs.enabler(), vbs.on());
         }

@@ -37,6 +37,9 @@ public sealed interface NodeInput {
     /// The agent refuses the restart that would complete an update, so the node gives that update up.
     record RestartRefused() implements NodeInput {}
 
+    /// It concerns only the node's application, which is not modelled here.
+    record ReconnectScriptRan() implements NodeInput {}
+
     /// The hotpatch is found faulty.
     record WithdrawalAsked() implements NodeInput {}
 

@@ -34,14 +34,19 @@ final class PlannedWork implements Conditions {
     private final VirtualTime time;
     private final InMemoryLiveFleet fleet;
     private final List<Done> done = new ArrayList<>();
+    private final List<Reconnection> reconnections = new ArrayList<>();
 
     /// By the id of a removal's command.
     private final Map<Long, String> buildsLeft = new HashMap<>();
 
     private Consumer<NodeReport> observer = result -> {};
 
+    /// @param change when the machine goes down, or its hotpatch takes effect
     /// @param before the machine when it begins
-    record Done(Command command, long start, long end, Node before) {}
+    record Done(Command command, long start, long change, long end, Node before) {}
+
+    /// A reconnect script has ended. That is no work of the plan, because it neither updates nor restarts.
+    record Reconnection(String server, long minute) {}
 
     PlannedWork(VirtualTime time) {
         this.time = time;
@@ -57,10 +62,19 @@ final class PlannedWork implements Conditions {
         return done;
     }
 
+    List<Reconnection> reconnections() {
+        return reconnections;
+    }
+
+    @Override
+    public void reconnected(SimulatedMachine machine) {
+        reconnections.add(new Reconnection(machine.name(), time.minute()));
+    }
+
     @Override
     public void began(SimulatedMachine machine, AgentJob job) {
         Command command = Objects.requireNonNull(job.command());
-        done.add(new Done(command, job.start(), job.end(), fleet.node(machine.number())));
+        done.add(new Done(command, job.start(), job.changeMinute(), job.end(), fleet.node(machine.number())));
         if (job.removes()) {
             assumedBuild(command).ifPresent(build -> buildsLeft.put(command.id(), build));
         }

@@ -40,6 +40,7 @@ final class PreviewSummary {
                 .limit(REASONS_MAX)
                 .forEach(late -> lines.add(ChangeText.EFFECT_LATE.of(
                         late.getValue().size(), ChangeWords.names(late.getValue()), late.getKey())));
+        lines.addAll(ApplicationEffects.between(difference.before(), difference.after()));
         lines.addAll(causes);
         difference.waiting().entrySet().stream()
                 .sorted((one, other) -> other.getValue().size() - one.getValue().size())

@@ -62,6 +62,7 @@ public final class RunAhead {
             boolean endedEarly,
             LiveContext end,
             List<Entry> entries,
+            PlannedOutages outages,
             DeadlineWatch deadlines) {}
 
     private RunAhead(InMemoryLiveFleet fleet, boolean isNew, Set<String> restartingSoftly) {
@@ -147,12 +148,14 @@ public final class RunAhead {
                         new Leftovers(end, time.next() < Minutes.NEVER),
                         notImported(end),
                         monthAt(start.minute()));
-        return new Run(month, until, until < horizon, end, entries, deadlines);
+        PlannedOutages outages = new PlannedOutages(fleet, agents, start.minute(), until);
+        return new Run(month, until, until < horizon, end, entries, outages, deadlines);
     }
 
     private List<Diagnostic> warnings(Run run) {
         LiveContext end = run.end();
         List<Diagnostic> diagnostics = new PlanWarnings(end, installed).of(run.entries());
+        diagnostics.addAll(0, run.outages().warnings());
         diagnostics.addAll(0, run.deadlines().warnings());
         searches.warning(run.entries()).ifPresent(diagnostics::add);
         for (String product : notImported(start).reversed()) {
@@ -197,7 +200,8 @@ public final class RunAhead {
                 diagnostics,
                 Diagnostic.messages(diagnostics),
                 run.deadlines().late(),
-                days);
+                days,
+                run.outages().outages());
     }
 
     /// The products whose last Patch Tuesday before the plan is missing from a catalogue.

@@ -79,7 +79,8 @@ public record CheckedScenario(
                         read.hosts(),
                         read.restartingSoftly(),
                         read.softRestart(),
-                        true),
+                        true,
+                        read.reconnectScripts()),
                 new ScenarioTerms(
                         terms.start(),
                         end,
@@ -99,7 +100,8 @@ public record CheckedScenario(
                                                 Scenario.of(start.fleet()).place(), text),
                                         start.fleet(),
                                         catalogue))
-                                .toList()),
+                                .toList(),
+                        terms.applications()),
                 List.of(),
                 List.of());
     }

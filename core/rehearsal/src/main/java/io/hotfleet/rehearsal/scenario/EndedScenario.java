@@ -58,7 +58,7 @@ public record EndedScenario(
         notes.addAll(partitionNote());
         notes.addAll(figures.notes());
         notes.addAll(new MissedHotpatches(terms, logs).notes());
-        return new Judgement(figures.figures(), failures, notes, figures.clusters());
+        return new Judgement(figures.figures(), failures, notes, figures.clusters(), figures.applications());
     }
 
     private List<Finding> partitionNote() {

@@ -16,6 +16,7 @@ import io.hotfleet.inventory.Scenario;
 import io.hotfleet.node.signal.SimulatedSignals;
 import io.hotfleet.node.view.NodeView;
 import io.hotfleet.node.workflow.Fault;
+import io.hotfleet.planner.action.AgentModes;
 import io.hotfleet.planner.ahead.MissingUpdate;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.OtherOffer;
@@ -126,6 +127,10 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
             fleet.setPolicy(fleet.context().policy().with(PolicySetting.APPROVAL_REQUIRED, false));
         }
         IntStream.range(0, input.names().length).forEach(this::addMachine);
+        for (String name : checked.script().reconnectScripts()) {
+            new AgentModes(fleet.context())
+                    .recordReconnectScript(site.machine(name).number(), true);
+        }
         site.connect(checked.script().peers(), checked.script().hosts());
         scheduleEvents();
         time.observe(this);
@@ -209,6 +214,11 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
         if (reason.isRestart()) {
             trigger(firstRestarts, machine, Minutes.seconds(time.minute()));
         }
+    }
+
+    @Override
+    public void reconnected(SimulatedMachine machine) {
+        machine(machine.name()).reconnected();
     }
 
     @Override

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// @param harmedSince when a faulty update first had an effect on it
 /// @param updates the releases of Windows that it installed or removed, oldest first
 /// @param refusals by their minutes, why the agent's last check called restarts off
+/// @param reconnections when its reconnect script has ended
 public record MachineLog(
         List<Downtime> downtimes,
         List<Downtime> ordered,
@@ -39,7 +40,8 @@ public record MachineLog(
         List<String> running,
         Optional<Instant> harmedSince,
         List<Journal.Update> updates,
-        Map<Instant, AgentAnswer> refusals) {
+        Map<Instant, AgentAnswer> refusals,
+        List<Instant> reconnections) {
     /// Work that can make a machine install, remove or restart.
     ///
     /// @param endSeconds when the update was installed or given up, or the machine went down
@@ -87,7 +89,12 @@ public record MachineLog(
     }
 
     /// @param node at the scenario's end
-    public static MachineLog of(Node node, List<Request> requests, Map<Instant, AgentAnswer> refusals, Instant end) {
+    public static MachineLog of(
+            Node node,
+            List<Request> requests,
+            Map<Instant, AgentAnswer> refusals,
+            List<Instant> reconnections,
+            Instant end) {
         Installation has = node.state() instanceof NodeState.Restarting ? node.installation() : node.running();
         List<Journal.Update> updates = node.journal().updates().stream()
                 .filter(update -> update.how() != Journal.How.OTHER)
@@ -99,6 +106,7 @@ public record MachineLog(
                 FaultPeriod.of(node),
                 updates,
                 refusals,
+                reconnections,
                 end);
     }
 
@@ -110,6 +118,7 @@ public record MachineLog(
             List<FaultPeriod> faults,
             List<Journal.Update> updates,
             Map<Instant, AgentAnswer> refusals,
+            List<Instant> reconnections,
             Instant end) {
         long endSeconds = end.getEpochSecond();
         List<Downtime> downtimes = all.stream()
@@ -152,7 +161,8 @@ public record MachineLog(
                 isUnfinished(downtimes) ? List.of() : running,
                 firstHarm(faults, downtimes, endSeconds),
                 updates,
-                refusals);
+                refusals,
+                reconnections);
     }
 
     /// The downtime that the count of outages sees in a minute.

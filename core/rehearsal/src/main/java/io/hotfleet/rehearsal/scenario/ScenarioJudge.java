@@ -1,8 +1,10 @@
 package io.hotfleet.rehearsal.scenario;
 
+import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.ScenarioFigure;
+import io.hotfleet.domain.message.ApplicationOutageText;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ScenarioText;
@@ -10,6 +12,7 @@ import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.ahead.MissingUpdate;
 import io.hotfleet.planner.cluster.Outage;
+import io.hotfleet.planner.outage.Interruption;
 import io.hotfleet.rehearsal.scenario.ScenarioOutages.ServiceOutage;
 import io.hotfleet.rehearsal.scenario.ScenarioTerms.Member;
 import io.hotfleet.report.scenario.ClusterTimeline;
@@ -42,6 +45,7 @@ public final class ScenarioJudge {
     private final ScenarioTerms terms;
     private final Map<String, MachineLog> logs;
     private final ScenarioOutages outages;
+    private final ScenarioApplications applications;
     private final Map<String, Message> engineCauses = new HashMap<>();
 
     /// @param weight what it adds to its figure
@@ -49,12 +53,17 @@ public final class ScenarioJudge {
 
     /// @param figures by their keys, in the order of [ScenarioFigure]
     public record Judgement(
-            Map<String, Long> figures, List<Finding> failures, List<Finding> notes, List<ClusterTimeline> clusters) {}
+            Map<String, Long> figures,
+            List<Finding> failures,
+            List<Finding> notes,
+            List<ClusterTimeline> clusters,
+            List<ApplicationOutage> applications) {}
 
     private ScenarioJudge(ScenarioTerms terms, Map<String, MachineLog> logs, ScenarioOutages outages) {
         this.terms = terms;
         this.logs = logs;
         this.outages = outages;
+        this.applications = new ScenarioApplications(terms, logs, outages);
     }
 
     /// @param logs of every machine, by its name
@@ -83,7 +92,7 @@ public final class ScenarioJudge {
         Map<String, Long> figures = new LinkedHashMap<>();
         List<Finding> failures = new ArrayList<>();
         Set<Message> named = new HashSet<>();
-        for (ScenarioFigure figure : ScenarioFigure.values()) {
+        for (ScenarioFigure figure : shownFigures()) {
             List<Incident> incidents =
                     incidents(figure).sorted(Comparator.comparing(Incident::at)).toList();
             long value = incidents.stream().mapToLong(Incident::weight).sum();
@@ -119,7 +128,17 @@ public final class ScenarioJudge {
                 Stream.of(otherOutages(named), failoverNote())
                         .flatMap(notes -> notes)
                         .toList(),
-                terms.clusters().stream().map(outages::timeline).toList());
+                terms.clusters().stream().map(outages::timeline).toList(),
+                applications.outages());
+    }
+
+    private List<ScenarioFigure> shownFigures() {
+        boolean hasApplications = terms.applications().layout().hasApplications();
+        return Stream.of(ScenarioFigure.values())
+                .filter(figure -> hasApplications
+                        || !figure.isOfApplications()
+                        || terms.expect().containsKey(figure))
+                .toList();
     }
 
     /// Programs read the arguments of a failure's message, so the causes must not move them.
@@ -181,7 +200,27 @@ public final class ScenarioJudge {
             case RESTARTS_OUTSIDE_WINDOWS -> restartsOutsideWindows();
             case NOT_UPDATED -> notUpdated().stream();
             case HARMED -> harmed().stream();
+            case APPLICATION_DOWN_MINUTES -> applications.outages().stream().map(ScenarioJudge::incident);
+            case NOT_RECONNECTED -> applications.notReconnected().map(this::notReconnected);
         };
+    }
+
+    private static Incident incident(ApplicationOutage outage) {
+        Message text = ScenarioText.SCENARIO_CAUSE.of(
+                ApplicationOutageText.SCENARIO_APP_DOWN.of(
+                        outage.application(), outage.from(), Duration.ofMinutes(outage.minutes())),
+                ApplicationOutageText.SCENARIO_APP_CAUSES.of(names(outage.causes())));
+        return new Incident(outage.from(), outage.causes(), outage.minutes(), text);
+    }
+
+    private Incident notReconnected(Interruption interruption) {
+        Instant at = Minutes.instant(interruption.from());
+        Message text = ApplicationOutageText.SCENARIO_NOT_RECONNECTED.of(
+                interruption.server(),
+                applications.applicationOf(interruption),
+                names(List.copyOf(interruption.causes())),
+                at);
+        return new Incident(at, List.of(interruption.server()), 1, text);
     }
 
     /// The outages of a cluster, its pool and its availability groups may overlap, so each counts only the minutes that

@@ -53,6 +53,7 @@ final class ScenarioMachine {
     private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
     private final List<MachineLog.Request> requests = new ArrayList<>();
     private final Map<Instant, AgentAnswer> refusals = new HashMap<>();
+    private final List<Instant> reconnections = new ArrayList<>();
     private final List<Integer> hoursWithExit = new ArrayList<>();
     private Vbs vbs;
     private String reportedVbs;
@@ -97,6 +98,7 @@ final class ScenarioMachine {
                 harm,
                 updates,
                 refusals,
+                reconnections,
                 end);
     }
 
@@ -183,6 +185,10 @@ final class ScenarioMachine {
                 open.kb(),
                 open.ordered(),
                 open.drains()));
+    }
+
+    void reconnected() {
+        reconnections.add(Minutes.instant(time.minute()));
     }
 
     void booting() {

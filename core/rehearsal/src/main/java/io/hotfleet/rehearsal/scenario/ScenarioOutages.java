@@ -139,7 +139,7 @@ public final class ScenarioOutages {
 
     /// The service of a cluster's node is its Cluster service. That of any other member of a group is unknown, so
     /// whichever an update stops counts.
-    private List<Downtime> downtimesOf(String machine) {
+    List<Downtime> downtimesOf(String machine) {
         MachineLog log = log(machine);
         return clusterOf.containsKey(machine) || log.stoppedServices().isEmpty()
                 ? log.downtimes()

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param until a whole minute
 /// @param restartingSoftly the nodes whose restarts for updates take `softRestart`
 /// @param followsAgent whether every restart takes as long as it does in memory
+/// @param reconnectScripts the machines that have one
 public record ScenarioScript(
         Instant until,
         List<Event> events,
@@ -31,7 +33,13 @@ public record ScenarioScript(
         List<Hosting> hosts,
         Set<String> restartingSoftly,
         Assumptions.@Nullable Span softRestart,
-        boolean followsAgent) {
+        boolean followsAgent,
+        Set<String> reconnectScripts) {
+
+    /// The scripts that 0.8.0 and earlier have stored lack `reconnectScripts`.
+    public ScenarioScript {
+        reconnectScripts = Objects.requireNonNullElse(reconnectScripts, Set.of());
+    }
     /// @param number the event's position in the script
     /// @param toSeconds [Downtime#LASTING] if it has no end
     public record Occurrence(int number, Event event, long fromSeconds, long toSeconds) {

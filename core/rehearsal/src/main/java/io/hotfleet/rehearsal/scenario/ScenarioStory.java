@@ -1,5 +1,6 @@
 package io.hotfleet.rehearsal.scenario;
 
+import io.hotfleet.domain.message.ApplicationOutageText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ScenarioText;
 import io.hotfleet.domain.simulation.Downtime;
@@ -68,6 +69,7 @@ public final class ScenarioStory {
         story.events.sort(Comparator.comparing(StoryEvent::isOfGuest));
         ended.terms().clusters().forEach(story::addWitness);
         machines.forEach(story::addInstallations);
+        machines.forEach(story::addReconnections);
         story.outages.all().forEach(story::addOutage);
         story.events.sort(Comparator.comparing(StoryEvent::from).thenComparing(StoryEvent::kind));
         return withHotpatchesJoined(story.events.stream().distinct().toList());
@@ -213,6 +215,12 @@ public final class ScenarioStory {
                         List.of(machine),
                         unfinished(log.refusals().get(period.to())).of(machine, Objects.requireNonNull(period.kb())));
             }
+        }
+    }
+
+    private void addReconnections(String machine) {
+        for (Instant at : Objects.requireNonNull(logs.get(machine)).reconnections()) {
+            addMoment(Kind.RECONNECT, at, List.of(machine), ApplicationOutageText.STORY_RECONNECTED.of(machine));
         }
     }
 

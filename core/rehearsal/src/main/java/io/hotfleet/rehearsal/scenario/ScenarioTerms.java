@@ -56,7 +56,14 @@ public record ScenarioTerms(
         List<MachineGroup> groups,
         Map<String, List<String>> fixedBy,
         List<Hosting> hosts,
-        List<FaultyTerm> faulty) {
+        List<FaultyTerm> faulty,
+        ApplicationTerms applications) {
+
+    /// The terms that 0.8.0 and earlier have stored lack `applications`.
+    public ScenarioTerms {
+        applications = Objects.requireNonNullElse(applications, ApplicationTerms.NONE);
+    }
+
     /// @param machines those of its role and product that begin without it
     public record FaultyTerm(String place, String text, String kb, List<String> machines) {}
 
@@ -99,7 +106,8 @@ public record ScenarioTerms(
                         .toList(),
                 fixedBy,
                 PlannerInput.hosts(fleet, topology),
-                faulty);
+                faulty,
+                ApplicationTerms.of(scenario, topology));
     }
 
     /// The default limits, unless the scenario states others. A faulty update may leave machines without their month.
@@ -113,6 +121,9 @@ public record ScenarioTerms(
             limits.put(ScenarioFigure.NOT_UPDATED, 0L);
         } else {
             limits.put(ScenarioFigure.HARMED, harmedMax);
+        }
+        if (!scenario.reconnecting().doesNotReconnect().isEmpty()) {
+            limits.put(ScenarioFigure.NOT_RECONNECTED, 0L);
         }
         limits.putAll(scenario.expect());
         return limits;
@@ -178,7 +189,8 @@ public record ScenarioTerms(
                 judgement.notes(),
                 judgement.clusters(),
                 story,
-                nodes);
+                nodes,
+                judgement.applications());
     }
 
     /// Null for any time.

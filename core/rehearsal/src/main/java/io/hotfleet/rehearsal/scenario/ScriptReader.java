@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +72,25 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
                 hosts,
                 PlannerInput.restartingSoftly(fleet),
                 fleet.assumptions().softRestart(),
-                true);
+                true,
+                reconnectScripts());
+    }
+
+    private Set<String> reconnectScripts() {
+        Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        if (!scenario.reconnecting().scripts().isEmpty()) {
+            fleet.machines().forEach(machine -> spellings.put(machine.name(), machine.name()));
+        }
+        Set<String> machines = new TreeSet<>();
+        for (Scenario.Named named : scenario.reconnecting().scripts()) {
+            String name = spellings.get(named.name());
+            if (name == null) {
+                throw new FleetInvalid("%s: reconnectScripts names %s, which is not a machine of the fleet%s"
+                        .formatted(named.place(), named.name(), Value.suggestion(named.name(), spellings.values())));
+            }
+            machines.add(name);
+        }
+        return machines;
     }
 
     /// A node loses its entitlement or its connection to Arc with the fact, unless its product needs neither.

@@ -96,8 +96,16 @@ public record StressedFleet(
 
     /// The whole fleet in the month of another scenario, without events.
     Fleet asScenario(Scenario like) {
-        Scenario scenario =
-                new Scenario(like.place(), like.from(), like.to(), seed, List.of(), like.model(), Map.of(), List.of());
+        Scenario scenario = new Scenario(
+                like.place(),
+                like.from(),
+                like.to(),
+                seed,
+                List.of(),
+                like.model(),
+                Map.of(),
+                Scenario.Reconnecting.NONE,
+                List.of());
         return new Fleet(
                 files.name(),
                 files.machines(),

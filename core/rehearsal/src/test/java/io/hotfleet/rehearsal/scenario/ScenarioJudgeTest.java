@@ -122,7 +122,8 @@ class ScenarioJudgeTest {
                         List.of("KB5122871"),
                         Optional.empty(),
                         List.of(),
-                        Map.of()));
+                        Map.of(),
+                        List.of()));
         logs.put(
                 "dc-2",
                 new MachineLog(
@@ -134,7 +135,8 @@ class ScenarioJudgeTest {
                         List.of("KB5134137"),
                         Optional.empty(),
                         List.of(),
-                        Map.of()));
+                        Map.of(),
+                        List.of()));
 
         assertThat(judge().figures()).containsEntry("notUpdated", 1L);
         assertThat(failure("notUpdated").machines()).containsExactly("dc-1");
@@ -153,7 +155,8 @@ class ScenarioJudgeTest {
                         List.of(BASELINE),
                         Optional.of(time("18T01:00")),
                         List.of(),
-                        Map.of()));
+                        Map.of(),
+                        List.of()));
 
         assertFails("harmed", 1, "18T01:00", "dc-2");
         assertThat(judge().notes()).isEmpty();
@@ -217,7 +220,8 @@ class ScenarioJudgeTest {
                         List.of(BASELINE),
                         Optional.empty(),
                         List.of(),
-                        Map.of()));
+                        Map.of(),
+                        List.of()));
     }
 
     private Judgement judge() {

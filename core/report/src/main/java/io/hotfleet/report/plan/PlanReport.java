@@ -2,6 +2,7 @@ package io.hotfleet.report.plan;
 
 import static io.hotfleet.report.wording.Language.tr;
 
+import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
@@ -15,6 +16,7 @@ import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.report.wording.Language;
 import io.quarkus.qute.RawString;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.NullMarked;
 public final class PlanReport {
 
     private static final String CSV_HEADER =
-            "name,cluster,ring,product,action,kb,restart,start,end,zone,localStart,localEnd,night,rollout,awaitsApproval,held,reason,others,missedDeadline,lateCause,patchGroup\r\n";
+            "name,cluster,ring,product,action,kb,restart,start,end,zone,localStart,localEnd,night,rollout,awaitsApproval,held,reason,others,missedDeadline,lateCause,patchGroup,stopsApplications\r\n";
 
     private static final List<String> LAST_ON_PAGE = List.of("warnings", "servers", "nothing-due");
     private static final int TEXT_ROWS_MAX = 200;
@@ -92,6 +94,11 @@ public final class PlanReport {
         Map<String, LateMachines> firstMissed = new HashMap<>();
         Objects.requireNonNullElse(plan.late(), List.<LateMachines>of())
                 .forEach(group -> group.machines().forEach(name -> firstMissed.putIfAbsent(name, group)));
+        Map<String, List<ApplicationOutage>> byCause = new HashMap<>();
+        for (ApplicationOutage outage : plan.outages()) {
+            outage.causes().forEach(cause -> byCause.computeIfAbsent(cause, absent -> new ArrayList<>())
+                    .add(outage));
+        }
         for (Entry entry : plan.machines()) {
             LateMachines late = firstMissed.get(entry.name());
             boolean timed = entry.start() != null;
@@ -116,11 +123,26 @@ public final class PlanReport {
                             String.join(" ", entry.others()),
                             late == null ? null : late.due(),
                             late == null ? null : late.cause(),
-                            plan.patchGroups().get(entry.name()))
+                            plan.patchGroups().get(entry.name()),
+                            stoppedBy(entry, byCause.getOrDefault(entry.name(), List.of())))
                     .map(value -> CsvField.of(Objects.toString(value, "")))
                     .collect(Collectors.joining(",", "", "\r\n")));
         }
         return csv.toString();
+    }
+
+    /// @param outages those that the entry's machine causes, in any of its entries
+    private static String stoppedBy(Entry entry, List<ApplicationOutage> outages) {
+        Instant end = entry.end();
+        if (!entry.restart() || end == null) {
+            return "";
+        }
+        return outages.stream()
+                .filter(outage -> outage.from().isBefore(end) && !outage.to().isBefore(end))
+                .map(ApplicationOutage::application)
+                .distinct()
+                .sorted(String.CASE_INSENSITIVE_ORDER)
+                .collect(Collectors.joining("; "));
     }
 
     private static byte[] bytes(String text) {

@@ -3,14 +3,17 @@ package io.hotfleet.report.plan;
 import static io.hotfleet.report.wording.Language.tr;
 
 import io.hotfleet.domain.Product;
+import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
+import io.hotfleet.domain.message.ApplicationOutageText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.message.TimeText;
 import io.hotfleet.report.rehearsal.FleetSections;
+import io.hotfleet.report.section.ApplicationOutageTable;
 import io.hotfleet.report.section.LateWords;
 import io.hotfleet.report.section.Section;
 import io.hotfleet.report.section.Section.Column;
@@ -74,6 +77,15 @@ record PlanSections(UpdatePlan plan) {
                 });
         if (totals.held() > 0) {
             sentences.add(tr("Held, without a time: %s.", Words.servers(totals.held())));
+        }
+        List<String> stopped = plan.outages().stream()
+                .map(ApplicationOutage::application)
+                .distinct()
+                .sorted(String.CASE_INSENSITIVE_ORDER)
+                .toList();
+        if (!stopped.isEmpty()) {
+            sentences.add(text(
+                    ApplicationOutageText.APP_OUTAGES_PLANNED.of(stopped.size(), Words.names(stopped, NAMES_MAX))));
         }
         if (!plan.problems().isEmpty()) {
             sentences.add(text(ProblemText.PROBLEMS_IN_PLAN.of(plan.problems().size())));
@@ -165,6 +177,7 @@ record PlanSections(UpdatePlan plan) {
                         update(group.getFirst()),
                         Words.count(group.size()),
                         Words.count(group.stream().filter(Entry::restart).count())));
+        ApplicationOutageTable.section(plan.outages(), zone(), rowsMax).ifPresent(sections::add);
         tables.add(
                 "servers",
                 tr("Servers"),

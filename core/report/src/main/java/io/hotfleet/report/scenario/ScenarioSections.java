@@ -1,10 +1,13 @@
 package io.hotfleet.report.scenario;
 
 import io.hotfleet.domain.fleet.ScenarioFigure;
+import io.hotfleet.domain.message.ApplicationOutageText;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.MessageCode;
 import io.hotfleet.domain.message.ScenarioText;
 import io.hotfleet.domain.message.TimeText;
+import io.hotfleet.report.section.ApplicationOutageTable;
 import io.hotfleet.report.section.Section;
 import io.hotfleet.report.section.Section.Column;
 import io.hotfleet.report.section.Section.Row;
@@ -23,6 +26,7 @@ import java.util.Objects;
 public record ScenarioSections(ScenarioVerdict result) {
     private static final int FAILURES_SHOWN_MAX = 20;
     private static final int NOTES_SHOWN_MAX = 10;
+    private static final int OUTAGES_SHOWN_MAX = 20;
 
     public String title() {
         return text(ScenarioText.SCENARIO_TITLE.of(result.fleet(), day(result.from()), day(result.to())));
@@ -56,6 +60,8 @@ public record ScenarioSections(ScenarioVerdict result) {
             sections.add(findings("failures", ScenarioText.SCENARIO_FAILURES, result.failures(), FAILURES_SHOWN_MAX));
         }
         new StorySection(result).section().ifPresent(sections::add);
+        ApplicationOutageTable.section(result.outages(), ZoneId.of(result.zone()), OUTAGES_SHOWN_MAX)
+                .ifPresent(sections::add);
         if (result.finished()) {
             sections.add(Section.of("figures", text(ScenarioText.SCENARIO_FIGURES.of()), figures()));
         }
@@ -70,7 +76,7 @@ public record ScenarioSections(ScenarioVerdict result) {
         for (ScenarioFigure figure : ScenarioFigure.values()) {
             Long value = result.figures().get(figure.key());
             if (value == null) {
-                // The verdict was stored before this figure existed.
+                // The fleet has no applications, or the verdict was stored before this figure existed.
                 continue;
             }
             Long limit = result.expect().get(figure.key());
@@ -91,7 +97,7 @@ public record ScenarioSections(ScenarioVerdict result) {
         return new Section.Table("", columns, rows);
     }
 
-    private static ScenarioText meaning(ScenarioFigure figure) {
+    private static MessageCode meaning(ScenarioFigure figure) {
         return switch (figure) {
             case QUORUM_LOSSES -> ScenarioText.SCENARIO_COUNTS_QUORUM;
             case GROUPS_DOWN -> ScenarioText.SCENARIO_COUNTS_GROUPS;
@@ -101,6 +107,8 @@ public record ScenarioSections(ScenarioVerdict result) {
             case NOT_UPDATED -> ScenarioText.SCENARIO_COUNTS_NOT_UPDATED;
             case DOWN_AT_END -> ScenarioText.SCENARIO_COUNTS_DOWN;
             case HARMED -> ScenarioText.SCENARIO_COUNTS_HARMED;
+            case APPLICATION_DOWN_MINUTES -> ApplicationOutageText.SCENARIO_COUNTS_APP_MINUTES;
+            case NOT_RECONNECTED -> ApplicationOutageText.SCENARIO_COUNTS_NOT_RECONNECTED;
         };
     }
 

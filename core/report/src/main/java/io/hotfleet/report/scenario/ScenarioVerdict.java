@@ -1,6 +1,7 @@
 package io.hotfleet.report.scenario;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.message.Message;
 import java.time.Instant;
 import java.util.List;
@@ -63,12 +64,17 @@ public record ScenarioVerdict(
         @Schema(
                 description =
                         "Each machine's final state. Empty until the end, in memory, and for more than 12 machines.")
-        List<NodeAtEnd> nodes) {
+        List<NodeAtEnd> nodes,
+
+        @Schema(description = "The outages of applications, in order of time. Absent if there are none.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<ApplicationOutage> outages) {
 
     /// The verdicts of 0.6.0 and earlier have neither a story nor nodes.
     public ScenarioVerdict {
         story = Objects.requireNonNullElse(story, List.of());
         nodes = Objects.requireNonNullElse(nodes, List.of());
+        outages = Objects.requireNonNullElse(outages, List.of());
     }
 
     /// A failure or a note.

@@ -36,6 +36,8 @@ public record StoryEvent(
         HOTPATCH,
         /// A restart for an update, or a guest or witness that goes down with it.
         RESTART,
+        /// A reconnect script has run.
+        RECONNECT,
         /// A failure or a change that is no part of a normal patch night.
         DISTURBANCE,
         /// A cluster or group did not serve.

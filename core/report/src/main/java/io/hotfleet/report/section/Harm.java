@@ -71,6 +71,8 @@ enum Harm {
                     GROUP_MEMBERS_EXCLUDED,
                     PLAN_GROUP_AT_ONCE,
                     PLAN_GUESTS_OUTSIDE_WINDOW,
+                    PLAN_NOT_RECONNECTED,
+                    PLAN_INTERRUPTED_OUTSIDE_WINDOW,
                     SOAK_TOO_SHORT,
                     PLAN_NO_SOAK_FITS,
                     PLAN_CLUSTER_SOAK_SHORTENED,

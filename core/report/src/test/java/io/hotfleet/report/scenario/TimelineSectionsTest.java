@@ -131,6 +131,7 @@ class TimelineSectionsTest {
                 List.of(),
                 clusters,
                 List.of(),
+                List.of(),
                 List.of());
         return HtmlReport.page("f", List.of(), List.of(), List.of(), TimelineSections.of(verdict));
     }

@@ -56,6 +56,11 @@ class CommandInputs {
     ///
     /// @param isPaced whether the work takes the simulated agent's time, as it does in an attached fleet
     Optional<AgentAnswer> take(Present present, Place place, UpdateCommand command, Halted halted, boolean isPaced) {
+        if (command.reconnects()) {
+            log.append(
+                    node(present, command), present.nowSeconds(), input(present, place, command), key(command), false);
+            return Optional.empty();
+        }
         if (taken(present, command).isPresent()) {
             return whyStopped(present, place, command);
         }
@@ -163,6 +168,7 @@ class CommandInputs {
         return switch (command.action()) {
             case INSTALL -> offer(present, place, command);
             case FIX -> InputForm.of(InputForm.Type.RESTART);
+            case RECONNECT -> InputForm.of(InputForm.Type.RECONNECT);
             case UNINSTALL ->
                 command.removesCumulative() ? InputForm.removal(command.kb()) : InputForm.of(InputForm.Type.WITHDRAWAL);
         };

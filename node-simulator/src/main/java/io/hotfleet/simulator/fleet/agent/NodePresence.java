@@ -7,6 +7,7 @@ import io.hotfleet.node.protocol.UpdateReport.Outcome;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.node.workflow.NodeState;
 import io.hotfleet.postgres.Statements;
+import io.hotfleet.rehearsal.scenario.ScenarioScript;
 import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.AttachedFeed;
 import io.hotfleet.simulator.client.Batches;
@@ -23,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +55,15 @@ class NodePresence {
     private final NodeCache nodes;
     private final LiveFeed feed;
     private final AttachedFeed attached;
+    private final String version;
 
-    NodePresence(Statements sql, NodeCache nodes, @RestClient LiveFeed feed, @RestClient AttachedFeed attached) {
+    NodePresence(
+            Statements sql,
+            NodeCache nodes,
+            @RestClient LiveFeed feed,
+            @RestClient AttachedFeed attached,
+            @ConfigProperty(name = "quarkus.application.version") String version) {
+        this.version = version;
         this.sql = sql;
         this.nodes = nodes;
         this.feed = feed;
@@ -87,6 +96,7 @@ class NodePresence {
         if (silent.length == 0) {
             return false;
         }
+        stateReconnectScripts(present, List.of(silent));
         List<UpdateReport> reports = new ArrayList<>();
         sql.query(NUMBER, fleet, silent)
                 .forEach(row -> reports.add(nodes.now(
@@ -96,6 +106,15 @@ class NodePresence {
         feed.report(present.fleet().id(), reports);
         sql.query(SENT, fleet, silent);
         return true;
+    }
+
+    private void stateReconnectScripts(Present present, List<String> names) {
+        Set<String> withScript =
+                present.fleet().script().map(ScenarioScript::reconnectScripts).orElse(Set.of());
+        AttachedFeed.Status status = new AttachedFeed.Status(version, "PATCH", true);
+        names.stream()
+                .filter(withScript::contains)
+                .forEach(node -> attached.status(present.fleet().id(), node, status));
     }
 
     static UpdateReport online(String name, int seq, Instant at, Node node) {

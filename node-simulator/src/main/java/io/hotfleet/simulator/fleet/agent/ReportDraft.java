@@ -48,7 +48,7 @@ record ReportDraft(Outcome outcome, String state, int installSeconds, int downSe
     /// @param takenSeconds when the node took the command
     /// @param present whether the node has the command's update
     static ReportDraft of(UpdateCommand command, long takenSeconds, Node node, boolean present) {
-        if (isUnderWay(node.state())) {
+        if (isUnderWay(node.state()) && !command.reconnects()) {
             return new ReportDraft(Outcome.PROGRESS, NodeView.state(node.state()), 0, 0);
         }
         int down = restart(node, takenSeconds)
@@ -57,6 +57,7 @@ record ReportDraft(Outcome outcome, String state, int installSeconds, int downSe
         return switch (command.action()) {
             case INSTALL -> present ? installed(command.kb(), takenSeconds, node, down) : failed(why(node.state()));
             case FIX -> new ReportDraft(Outcome.RESTARTED, null, 0, down);
+            case RECONNECT -> new ReportDraft(Outcome.RECONNECTED, null, 0, 0);
             case UNINSTALL ->
                 present
                         ? failed("not-removable")

@@ -123,7 +123,7 @@ class UnpromptedReports {
                                 node,
                                 Cause.STOP_ERROR,
                                 node.willCrash() || ReportDraft.isUnderWay(node.state()));
-            case HEAL, ENTITLEMENT, VBS, OFFLINE, SHUTDOWN, ONLINE, RESTART_REFUSED -> new Effect.None();
+            case HEAL, ENTITLEMENT, VBS, OFFLINE, SHUTDOWN, ONLINE, RESTART_REFUSED, RECONNECT -> new Effect.None();
         };
     }
 

@@ -229,7 +229,9 @@ class UpdateAgent {
         for (UpdateCommand command : all) {
             boolean isOwn = share.has(present.fleet().number(), command.machine());
             Place place = present.fleet().find(command.machine()).orElse(null);
+            // A reconnect script is logged when it ends, which is in the present minute at the earliest.
             if (place == null
+                    || command.reconnects()
                     || !(isOwn || present.fleet().isShared(place.node()))
                     || !knowsRelease(present, command)) {
                 continue;

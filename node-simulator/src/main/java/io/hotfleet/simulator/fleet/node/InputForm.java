@@ -91,7 +91,9 @@ public record InputForm(
         @JsonProperty("online")
         ONLINE,
         @JsonProperty("restart-refused")
-        RESTART_REFUSED
+        RESTART_REFUSED,
+        @JsonProperty("reconnect")
+        RECONNECT
     }
 
     /// Whether this input makes the node restart, at once or in a later step.
@@ -191,6 +193,7 @@ public record InputForm(
                     case WITHDRAWAL -> kb == null ? new NodeInput.WithdrawalAsked() : new NodeInput.RemovalAsked(kb);
                     case OFFLINE, SHUTDOWN -> new NodeInput.SwitchedOff(type == Type.SHUTDOWN);
                     case RESTART_REFUSED -> new NodeInput.RestartRefused();
+                    case RECONNECT -> new NodeInput.ReconnectScriptRan();
                     case ONLINE -> new NodeInput.SwitchedOn();
                     case ENTITLEMENT -> new NodeInput.Entitled(until == null ? 0 : until.getEpochSecond());
                     case VBS -> new NodeInput.VbsSwitched(Spelling.choice(Vbs.Enabler.class, enabler, "enabler"), on);

@@ -70,6 +70,15 @@ public class NodeRequests {
         return refusals;
     }
 
+    /// See [MachineLog#reconnections].
+    public static List<Instant> reconnections(List<InputLog.Entry> entries) {
+        return entries.stream()
+                .map(InputLog.Entry::logged)
+                .filter(logged -> logged.input().type() == InputForm.Type.RECONNECT)
+                .map(logged -> Instant.ofEpochSecond(logged.atSeconds()))
+                .toList();
+    }
+
     /// A machine that was registered by hand has no simulated node, and is never drained.
     public List<Downtime> drains(Present present, String name) {
         Optional<Place> place = present.fleet().find(name);

@@ -108,7 +108,7 @@ class AgentDecisionsTest {
                 witnessFails, null, null, null, 0, NODES, ScenarioScript.Kind.WITNESS_OFFLINE, null, 0, Map.of());
         AgentClusterCheck.Peers cluster = new AgentClusterCheck.Peers(NODES, RESYNC_MINUTES, null);
         ScenarioScript script =
-                new ScenarioScript(NOW, List.of(failure), List.of(cluster), List.of(), Set.of(), null, true);
+                new ScenarioScript(NOW, List.of(failure), List.of(cluster), List.of(), Set.of(), null, true, Set.of());
         SimulatedFleet scripted = new SimulatedFleet(
                 fleet.number(),
                 fleet.id(),

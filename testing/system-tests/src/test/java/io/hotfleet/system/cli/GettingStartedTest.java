@@ -46,7 +46,19 @@ class GettingStartedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bad-update", "clusters", "deadlines", "hosts", "pace", "rings", "rules", "stress", "undo"})
+    @ValueSource(
+            strings = {
+                "applications",
+                "bad-update",
+                "clusters",
+                "deadlines",
+                "hosts",
+                "pace",
+                "rings",
+                "rules",
+                "stress",
+                "undo"
+            })
     void aPageAboutRulesShowsWhatItsExamplePrints(String page) throws IOException {
         assertThat(follow("docs/" + page + ".md")).isNotEmpty();
     }
