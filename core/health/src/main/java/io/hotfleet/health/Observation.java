@@ -61,6 +61,14 @@ public record Observation(
         return new Observation(hour, metrics, null, null, null, null, null, null);
     }
 
+    /// Without the parts that an application can cause which has lost a server that it needs.
+    public Observation withoutApplication() {
+        Map<String, Integer> stopErrors = crashes == null || !crashes.containsKey(STOP_ERROR)
+                ? null
+                : Map.of(STOP_ERROR, crashes.get(STOP_ERROR));
+        return new Observation(hour, metrics, null, null, volumes, stopErrors, null, null);
+    }
+
     /// @param pointer the JSON pointer of this observation in its request
     /// @throws InvalidInput if a part is malformed or exceeds its limit
     public void validate(String pointer) {

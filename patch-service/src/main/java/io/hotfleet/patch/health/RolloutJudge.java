@@ -160,12 +160,21 @@ final class RolloutJudge {
                 || SignalDay.of(hours.getLast().hour()) < SignalDay.of(analysis.from())) {
             return;
         }
-        analysis.add(machine.member().name(), hours);
+        analysis.add(
+                name,
+                hours.stream()
+                        .map(hour -> apartFromInterruptions(machine, hour))
+                        .toList());
         if (isUpdatedWithin(watch.toMinutes() + LAPSE_MINUTES, machine, now)
                 && !machine.movedOn()
                 && hours.getLast().hour().plus(CURRENT).isAfter(now)) {
             observed.add(machine.member().name());
         }
+    }
+
+    private static Observation apartFromInterruptions(Machine machine, Observation hour) {
+        long from = Minutes.of(hour.hour());
+        return machine.wasInterrupted(from, from + Duration.ofHours(1).toMinutes()) ? hour.withoutApplication() : hour;
     }
 
     static boolean isUpdatedWithin(long minutes, Machine machine, Instant now) {

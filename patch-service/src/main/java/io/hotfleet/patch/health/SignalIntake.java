@@ -7,8 +7,11 @@ import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.UnknownMachine;
 import io.hotfleet.patch.rollout.PostgresLiveState;
 import io.hotfleet.planner.action.HealthVerdicts;
+import io.hotfleet.planner.action.InterruptionChecks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,8 +32,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 
-/// Stores a batch of signals, whole or not at all. It takes neither the fleet's lock nor that of a node, and uses
-/// only some of the database connections, so rounds and reports do not wait for it.
+/// Stores a batch of signals, whole or not at all. It takes neither the fleet's lock nor that of a node, and uses only
+/// some of the database connections, so rounds and reports do not wait for it. Only the checks of a server that was
+/// interrupted need that lock afterwards.
 @Singleton
 final class SignalIntake {
     private static final int WRITERS_MAX = 2;
@@ -66,7 +71,17 @@ final class SignalIntake {
         }
         writers.acquireUninterruptibly();
         try {
-            int count = fleets.beside(fleet, in -> store(in, batch));
+            List<InterruptionChecks.Results> afterInterruptions = new ArrayList<>();
+            int count = fleets.beside(fleet, in -> {
+                LiveContext context = PostgresLiveState.context(in, in.known());
+                int taken = store(in, context, batch);
+                afterInterruptions.addAll(checksAfterInterruptions(context, batch));
+                return taken;
+            });
+            if (!afterInterruptions.isEmpty()) {
+                fleets.run(fleet, in -> new InterruptionChecks(PostgresLiveState.context(in, in.known()))
+                        .record(afterInterruptions));
+            }
             stored.increment(count);
             ignored.increment(batch.size() - count);
             return new SignalReceipt(count, batch.size() - count);
@@ -78,8 +93,33 @@ final class SignalIntake {
 
     private record Sent(String pointer, SignalBody body) {}
 
-    private static int store(LiveTransaction in, List<SignalBody> batch) {
-        LiveContext context = PostgresLiveState.context(in, in.known());
+    /// The results that may change what is known of an interrupted application, in order of time.
+    private static List<InterruptionChecks.Results> checksAfterInterruptions(LiveContext in, List<SignalBody> batch) {
+        Topology topology = in.topology();
+        if (topology.dependencies().needs().isEmpty()) {
+            return List.of();
+        }
+        List<InterruptionChecks.Results> results = new ArrayList<>();
+        for (SignalBody body : batch) {
+            Map<String, Boolean> checks = body.checks();
+            if (checks != null) {
+                int machine = topology.find(body.machine()).orElseThrow().number();
+                results.add(new InterruptionChecks.Results(machine, Minutes.of(body.hour()), checks));
+            }
+        }
+        Map<Integer, UnitSnapshot> units = in.load(results.stream()
+                .map(one -> topology.unitNumberOf(one.machine()))
+                .distinct()
+                .toList());
+        return results.stream()
+                .filter(one -> one.concern(Objects.requireNonNull(units.get(topology.unitNumberOf(one.machine())))
+                        .node(one.machine())
+                        .marks()))
+                .sorted(Comparator.comparingLong(InterruptionChecks.Results::hour))
+                .toList();
+    }
+
+    private static int store(LiveTransaction in, LiveContext context, List<SignalBody> batch) {
         Map<SignalTables.Key, List<Sent>> byDay = byDay(context, batch);
         SignalTables tables = new SignalTables(in.sql(), in.fleet());
         boolean changed = false;

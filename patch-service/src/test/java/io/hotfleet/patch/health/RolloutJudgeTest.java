@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.api.RolloutHealth;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.health.Observation;
+import io.hotfleet.planner.machine.Interruption;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.progress.WatchedMachines.Machine;
 import java.time.Duration;
@@ -36,8 +38,21 @@ class RolloutJudgeTest {
                 .containsAllEntriesOf(RolloutJudge.judge(Map.of("late", judge(1)), this::signals));
     }
 
+    @Test
+    void aServiceThatStopsDuringAnInterruptionIsNoFinding() {
+        long since = Minutes.of(NOW.minus(Duration.ofDays(1)));
+        Interruption open = new Interruption(Interruption.State.LEFT, 2, 2, since, since + 10, "");
+        Interruption ended = open.entering(Interruption.State.ENDED, since + 20);
+
+        Map<String, RolloutHealth> verdicts =
+                RolloutJudge.judge(Map.of("open", judge(1, open), "ended", judge(1, ended)), this::signals);
+
+        assertThat(verdicts.get("open").findings()).isEmpty();
+        assertThat(verdicts.get("ended").findings()).isNotEmpty();
+    }
+
     /// The first machine is the pilot.
-    private static RolloutJudge judge(int daysAgo) {
+    private static RolloutJudge judge(int daysAgo, Interruption... ofPilot) {
         List<Machine> machines = IntStream.rangeClosed(1, MACHINES)
                 .mapToObj(number -> new Machine(
                         new Member(number, "dc-" + number, "windows-server-2025", Set.of(), 0, 0, null),
@@ -46,7 +61,8 @@ class RolloutJudgeTest {
                         number == 1 ? NOW.minus(Duration.ofDays(daysAgo)) : null,
                         number == 1,
                         false,
-                        null))
+                        null,
+                        number == 1 ? List.of(ofPilot) : List.of()))
                 .toList();
         return new RolloutJudge(machines, RolloutHealth.NONE, Set.of(), NOW, Policy.DEFAULT);
     }

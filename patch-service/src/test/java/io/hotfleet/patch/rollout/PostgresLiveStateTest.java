@@ -3,6 +3,7 @@ package io.hotfleet.patch.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.planner.model.ApplicationHistory;
 import io.hotfleet.planner.model.FleetUnderTest;
 import io.hotfleet.planner.model.History;
 import io.hotfleet.planner.model.HostHistory;
@@ -88,6 +89,13 @@ class PostgresLiveStateTest extends LiveStateContract {
     void aVirtualEstateRestartsAsInMemory(long seed) {
         assertThat(new HostHistory(seed).trace(this::create))
                 .isEqualTo(new HostHistory(seed).trace(MemoryFleetUnderTest::new));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void anApplicationReconnectsAsInMemory(long seed) {
+        assertThat(new ApplicationHistory(seed).trace(this::create))
+                .isEqualTo(new ApplicationHistory(seed).trace(MemoryFleetUnderTest::hurrying));
     }
 
     private static String around(List<String> lines, int line) {

@@ -143,7 +143,8 @@ public final class UnitDecider {
                 : Optional.empty();
         wait = wait.or(
                 () -> new HostTurns(rules, order, this::readyToRestart, this::fitsRestart).turn(unit, command, minute));
-        wait = wait.or(() -> needTurns(command).turn(unit, unit.unit().member(command.machine()), minute));
+        wait = wait.or(
+                () -> needTurns(command).turn(unit, unit.unit().member(command.machine()), command.restart(), minute));
         return wait.isPresent() ? wait.get() : decision;
     }
 

@@ -10,12 +10,13 @@ import org.jspecify.annotations.NullMarked;
 /// such mark for each machine that has restarted.
 ///
 /// ```
-/// WAITING ──▶ OWED ──▶ ENDED
+/// WAITING ◀─▶ OWED ──▶ ENDED
 ///    │         │ └───▶ FAILED ──▶ ENDED
 ///    └───────▶ LEFT ──▶ ENDED
 /// ```
 ///
-/// Rounds move a mark out of `WAITING`. The server's own reports end it: a restart, or the result of its script.
+/// Rounds move a mark into and out of `WAITING`. The server's own reports end it: a restart, or the result of its
+/// script.
 ///
 /// @param cause the number of the machine that restarted
 /// @param needed that of the machine which the server needs directly and has lost
@@ -53,6 +54,11 @@ public record Interruption(State state, int cause, int needed, long since, long 
 
     public Interruption failing(String why) {
         return new Interruption(state, cause, needed, since, at, why);
+    }
+
+    /// Whether the script may yet be run for it.
+    public boolean isPending() {
+        return state == State.WAITING || state == State.OWED;
     }
 
     /// Whether the server has neither restarted nor run its script since.

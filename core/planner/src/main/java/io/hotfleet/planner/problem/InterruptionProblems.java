@@ -3,6 +3,7 @@ package io.hotfleet.planner.problem;
 import io.hotfleet.domain.message.InterruptionText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
+import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Interruption;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
@@ -24,8 +25,8 @@ record InterruptionProblems(UnitReader reader) {
             Optional<Problem> found =
                     switch (mark.state()) {
                         case FAILED ->
-                            Optional.of(problem(
-                                    "FAILED", member, mark, InterruptionText.DO_REPAIR_SCRIPT, failure(mark), 0));
+                            Optional.of(
+                                    problem("FAILED", member, mark, InterruptionText.DO_REPAIR_SCRIPT, failure(mark)));
                         case LEFT -> failingCheck(node, member, mark);
                         case OWED -> overdue(unit, member, mark);
                         // A needed server that is not back is a problem of its own.
@@ -46,26 +47,28 @@ record InterruptionProblems(UnitReader reader) {
         Message detail = mark.failure().isEmpty()
                 ? InterruptionText.OWN_CHECK_FAILS.of()
                 : InterruptionText.CHECK_FAILS.of(mark.failure());
-        return Optional.of(problem("CHECK", member, mark, InterruptionText.DO_INSTALL_SCRIPT, detail, 0));
+        return Optional.of(problem("CHECK", member, mark, InterruptionText.DO_INSTALL_SCRIPT, detail));
     }
 
     private Optional<Problem> overdue(UnitReader.Facts unit, Member member, Interruption mark) {
-        if (!unit.snapshot().node(member.number()).online()) {
+        Command open = unit.snapshot().state().open();
+        boolean isAtWork = open != null && reader.minute() < reader.deadline(open);
+        boolean isOverdue = mark.at() + Interruption.OVERDUE_MINUTES <= reader.minute() && !isAtWork;
+        if (!isOverdue || !unit.snapshot().node(member.number()).online()) {
             return Optional.empty();
         }
         Message detail = unit.restraints()
                 .hold(unit.snapshot().unit(), member, reader.in().policy())
                 .orElseGet(InterruptionText.SCRIPT_NOT_RUN::of);
-        long quietUntil = mark.at() + Interruption.OVERDUE_MINUTES;
-        return Optional.of(problem("OWED", member, mark, InterruptionText.DO_LET_RECONNECT, detail, quietUntil));
+
+        return Optional.of(problem("OWED", member, mark, InterruptionText.DO_LET_RECONNECT, detail));
     }
 
     private static Message failure(Interruption mark) {
         return mark.failure().isEmpty() ? WaitText.NO_REASON_REPORTED.of() : Message.english(mark.failure());
     }
 
-    private Problem problem(
-            String state, Member member, Interruption mark, InterruptionText remedy, Message detail, long quietUntil) {
+    private Problem problem(String state, Member member, Interruption mark, InterruptionText remedy, Message detail) {
         String application = Objects.requireNonNullElse(
                 reader.in().topology().applications().applicationOf(member.name()), member.name());
         Message cause = mark.cause() == mark.needed()
@@ -74,7 +77,7 @@ record InterruptionProblems(UnitReader reader) {
                         application, name(mark.cause()), name(mark.needed()));
         String id = state + "_" + application + "_" + mark.cause() + "_" + mark.needed();
         return Problem.of(ProblemKind.NOT_RECONNECTED, id, cause, remedy.of())
-                .on(1, List.of(new Problem.Affected(member.name(), detail, quietUntil)))
+                .on(1, List.of(new Problem.Affected(member.name(), detail, 0)))
                 .from(mark.at());
     }
 

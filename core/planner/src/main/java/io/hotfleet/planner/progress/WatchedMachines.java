@@ -1,6 +1,7 @@
 package io.hotfleet.planner.progress;
 
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.machine.Interruption;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -40,7 +41,14 @@ public final class WatchedMachines {
             @Nullable Instant updatedAt,
             boolean pilot,
             boolean movedOn,
-            @Nullable String group) {}
+            @Nullable String group,
+            List<Interruption> interruptions) {
+
+        /// Whether the restart of a server that it needs may explain what it observed between two minutes.
+        public boolean wasInterrupted(long from, long to) {
+            return interruptions.stream().anyMatch(one -> one.since() < to && from < one.excusesUntil());
+        }
+    }
 
     private record Peer(Machine machine, long changedAt) {}
 
@@ -79,15 +87,24 @@ public final class WatchedMachines {
                         continue;
                     }
                     String group = groups.get(member.number());
+                    List<Interruption> interruptions = Interruption.among(node.marks());
                     boolean own = gates.covers(offer, node.kb());
                     boolean movedOn = !own && soaking && has.appears() > offer.appears();
                     if (installedAt > 0 && member.product().equals(offer.product()) && (own || movedOn)) {
                         watched.add(new Machine(
-                                member, cluster, node.kb(), Minutes.instant(installedAt), pilot, movedOn, group));
+                                member,
+                                cluster,
+                                node.kb(),
+                                Minutes.instant(installedAt),
+                                pilot,
+                                movedOn,
+                                group,
+                                interruptions));
                         first = Math.min(first, installedAt);
                     } else if (isBehind(offer, has, node)) {
                         peers.add(new Peer(
-                                new Machine(member, cluster, node.kb(), null, pilot, false, group), changedAt));
+                                new Machine(member, cluster, node.kb(), null, pilot, false, group, interruptions),
+                                changedAt));
                     }
                 }
             }

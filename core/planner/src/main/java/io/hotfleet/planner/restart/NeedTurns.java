@@ -6,6 +6,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.Needs;
+import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Decision.Hold;
@@ -28,32 +29,33 @@ public record NeedTurns(RestartRules rules, HostTurns.Readiness ready, HostTurns
     /// Nothing wakes a server if the one that it lets go first stops being ready because of a third.
     private static final int REVIEW_MINUTES = 15;
 
+    /// The work of an interrupted server that a restart waits for.
+    enum Awaits {
+        ANY_COMMAND,
+        /// A reconnection may begin while the next needed server is installing, and is then simply owed again.
+        UPDATES
+    }
+
     /// The wait of a machine that could otherwise begin a command now; empty if it is its turn.
-    public Optional<Hold> turn(UnitSnapshot own, Member member, long minute) {
-        Refusal busy = busyNeighbour(rules, member.number(), false, minute);
+    public Optional<Hold> turn(UnitSnapshot own, Member member, boolean restart, long minute) {
+        Refusal busy = restart
+                ? busyNeighbour(rules, member.number(), Awaits.ANY_COMMAND, minute)
+                : restartingNeeded(rules, member.number(), minute);
         return busy == null ? forLowerTier(own, member, minute) : Optional.of(busy.hold());
     }
 
     /// The wait for a machine that this one would interrupt, or that interrupts it; null if there is none.
-    ///
-    /// @param onlyRestarts whether an interrupted server counts only if it restarts
-    static @Nullable Refusal busyNeighbour(RestartRules rules, int machine, boolean onlyRestarts, long minute) {
+    static @Nullable Refusal busyNeighbour(RestartRules rules, int machine, Awaits awaits, long minute) {
+        Refusal needed = restartingNeeded(rules, machine, minute);
+        return needed == null ? busyDependent(rules, machine, awaits, minute) : needed;
+    }
+
+    private static @Nullable Refusal restartingNeeded(RestartRules rules, int machine, long minute) {
         Needs needs = rules.related().dependencies().needs();
         for (Place other : needs.interrupters(machine)) {
-            Refusal busy = atWork(rules, other, true, InterruptionText.NEEDED_RESTARTS, minute);
-            if (busy != null) {
-                return busy;
-            }
-        }
-        List<Needs.Interrupted> interrupted = needs.interruptedBy(machine);
-        if (interrupted.size() > 1) {
-            rules.related()
-                    .units()
-                    .prefetch(
-                            interrupted.stream().map(one -> one.server().unit()).toList());
-        }
-        for (Needs.Interrupted other : interrupted) {
-            Refusal busy = atWork(rules, other.server(), onlyRestarts, InterruptionText.DEPENDENT_AT_WORK, minute);
+            boolean mayRestart = rules.availability()
+                    .mayRestart(rules.related().units().unit(other.unit()), other.machine(), minute);
+            Refusal busy = mayRestart ? atWork(rules, other, InterruptionText.NEEDED_RESTARTS, minute) : null;
             if (busy != null) {
                 return busy;
             }
@@ -61,12 +63,31 @@ public record NeedTurns(RestartRules rules, HostTurns.Readiness ready, HostTurns
         return null;
     }
 
-    private static @Nullable Refusal atWork(
-            RestartRules rules, Place other, boolean onlyRestarts, InterruptionText why, long minute) {
+    private static @Nullable Refusal busyDependent(RestartRules rules, int machine, Awaits awaits, long minute) {
+        List<Needs.Interrupted> interrupted =
+                rules.related().dependencies().needs().interruptedBy(machine);
+        if (interrupted.size() > 1) {
+            rules.related()
+                    .units()
+                    .prefetch(
+                            interrupted.stream().map(one -> one.server().unit()).toList());
+        }
+        for (Needs.Interrupted other : interrupted) {
+            Command open =
+                    rules.related().units().unit(other.server().unit()).state().open();
+            boolean isIgnored = awaits == Awaits.UPDATES && open != null && open.reconnects();
+            Refusal busy = isIgnored ? null : atWork(rules, other.server(), InterruptionText.DEPENDENT_AT_WORK, minute);
+            if (busy != null) {
+                return busy;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable Refusal atWork(RestartRules rules, Place other, InterruptionText why, long minute) {
         UnitSnapshot unit = rules.related().units().unit(other.unit());
-        Availability availability = rules.availability();
-        Availability.Work work = availability.workOf(unit, other.machine());
-        if (work == null || (onlyRestarts && !availability.mayRestart(unit, other.machine(), minute))) {
+        Availability.Work work = rules.availability().workOf(unit, other.machine());
+        if (work == null) {
             return null;
         }
         Message reason = why.of(unit.unit().member(other.machine()).name());

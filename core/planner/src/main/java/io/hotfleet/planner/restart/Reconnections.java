@@ -45,13 +45,19 @@ public record Reconnections(RestartRules rules) {
         return marks.first(Mark.ReconnectScript.class) != null && !marks.isReportOnly();
     }
 
-    /// Step 1; empty if the mark need not wait any longer.
-    public Optional<Awaited> awaited(int machine, Interruption mark, long minute) {
-        return needs().interrupters(machine).stream()
-                .filter(other -> other.machine() == mark.cause())
+    /// Step 1; empty if nothing is awaited, or the server has nothing to wait for. All its interruptions wait together,
+    /// because one run of the script has to repair them all.
+    public Optional<Awaited> awaited(Node server, long minute) {
+        List<Interruption> marks = Interruption.among(server.marks());
+        if (marks.stream().noneMatch(Interruption::isPending)) {
+            return Optional.empty();
+        }
+        return needs().interrupters(server.machine()).stream()
+                .filter(cause -> marks.stream()
+                        .anyMatch(mark -> mark.state() == State.WAITING && mark.cause() == cause.machine()))
+                .flatMap(cause -> notBack(cause, minute).stream())
                 .findFirst()
-                .flatMap(cause -> notBack(cause, minute))
-                .or(() -> belowNotServing(machine, minute));
+                .or(() -> belowNotServing(server.machine(), minute));
     }
 
     private Optional<Awaited> notBack(Place cause, long minute) {
@@ -94,7 +100,8 @@ public record Reconnections(RestartRules rules) {
     private boolean isAboutToReconnect(Place server, long minute) {
         UnitSnapshot unit = unit(server);
         Node node = unit.node(server.machine());
-        if (Interruption.among(node.marks()).stream().noneMatch(Interruption::isOpen)) {
+        if (!canRunScript(node.marks())
+                || Interruption.among(node.marks()).stream().noneMatch(Interruption::isPending)) {
             return false;
         }
         Command open = unit.state().open();
@@ -102,10 +109,7 @@ public record Reconnections(RestartRules rules) {
             return false;
         }
         boolean restartsInstead = open != null && open.restart() && open.machine() == server.machine();
-        boolean owesScript = node.online()
-                && canRunScript(node.marks())
-                && (Interruption.anyIs(State.WAITING, node.marks()) || Interruption.anyIs(State.OWED, node.marks()));
-        return restartsInstead || owesScript;
+        return restartsInstead || node.online();
     }
 
     /// Steps 2 to 4: the decision of a unit without a command, or what takes its place.
@@ -115,7 +119,8 @@ public record Reconnections(RestartRules rules) {
             if (node.marks().first(Interruption.class) == null || !node.online()) {
                 continue;
             }
-            Optional<Message> wait = waitInOrdinaryCourse(node, minute);
+            Optional<Message> wait =
+                    awaited(node, minute).filter(Awaited::isOnTime).map(Awaited::reason);
             if (wait.isEmpty() && objection(unit, node).isEmpty() && isFree(unit, node)) {
                 if (restartsInstead(usual, unit, node)) {
                     return usual;
@@ -136,15 +141,6 @@ public record Reconnections(RestartRules rules) {
     /// Whoever is awaited wakes the server with its result, but not by becoming overdue.
     private static long nextReview(long minute) {
         return (minute / Interruption.OVERDUE_MINUTES + 1) * Interruption.OVERDUE_MINUTES;
-    }
-
-    private Optional<Message> waitInOrdinaryCourse(Node node, long minute) {
-        return Interruption.among(node.marks()).stream()
-                .filter(mark -> mark.state() == State.WAITING)
-                .flatMap(mark -> awaited(node.machine(), mark, minute).stream())
-                .filter(Awaited::isOnTime)
-                .map(Awaited::reason)
-                .findFirst();
     }
 
     /// Why the server does not get the command, or loses it unless it has answered.

@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 ///    it can spare ([GroupCount]).
 /// 4. Refuse if the votes would not suffice although everybody is up. For a host, that is known beforehand: it is held.
 /// 5. Make a host wait for its own guests ([HostRules]).
-/// 6. Refuse for a hold on a server that the restart interrupts, and while such a server or a needed one restarts
-///    ([NeedTurns]).
+/// 6. Refuse for a hold on a server that the restart interrupts, while such a server is being updated, and while a
+///    needed one restarts ([NeedTurns]).
 /// 7. Refuse if a cluster would depend on a witness whose place is unknown.
 ///
 /// The guarantees, which `RestartCheckTest` checks for every state of several small fleets:
@@ -129,7 +129,9 @@ final class RestartCheck {
         found = Refusal.graver(found, holdOnAffected(member));
         found = hosts.guestsOf(machine).isEmpty() ? found : Refusal.graver(found, forGuests(member));
         // An open command was overdue if the other one has begun beside it. It may stay, but gets no slot meanwhile.
-        return found == null && younger == null ? NeedTurns.busyNeighbour(rules, machine, true, minute) : found;
+        return found == null && younger == null
+                ? NeedTurns.busyNeighbour(rules, machine, NeedTurns.Awaits.UPDATES, minute)
+                : found;
     }
 
     /// A hotpatch takes nobody down, but it waits for the machine's host and for a claimant of its cluster.

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.round;
 
+import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.cluster.Needs;
 import io.hotfleet.planner.machine.Command;
@@ -18,11 +19,14 @@ import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +44,10 @@ final class InterruptionWatch {
     private final NearbyUnits units;
     private final Needs needs;
     private final List<Restart> restarts = new ArrayList<>();
+    private final List<Restart> reconnected = new ArrayList<>();
+
+    /// The servers that may have been interrupted, and have restarted. Their update has taken their marks along.
+    private final Set<Integer> cured = new HashSet<>();
 
     /// @param at when the machine was known to be down
     private record Restart(int machine, long since, long at) {}
@@ -59,6 +67,13 @@ final class InterruptionWatch {
                     || (report.outcome() == Outcome.FAILED && report.downSeconds() > 0);
             if (wentDown && isInterrupter(report.machine()) && isOrdered(before, report)) {
                 note(before, report.machine(), report.at() - report.downMinutes(), report.at());
+            }
+            if (report.outcome() == Outcome.RESTARTED
+                    && !needs.interrupters(report.machine()).isEmpty()) {
+                cured.add(report.machine());
+            }
+            if (report.outcome() == Outcome.RECONNECTED && isInterrupter(report.machine())) {
+                reconnected.add(new Restart(report.machine(), report.at(), report.at()));
             }
         }
     }
@@ -83,7 +98,9 @@ final class InterruptionWatch {
 
     private boolean hasPermission(UnitSnapshot unit, int machine) {
         Command open = unit.state().open();
-        return restartOf(unit, machine) != null
+        boolean hasBegun =
+                restartOf(unit, machine) != null && unit.node(machine).marks().has(Mark.Kind.STARTED);
+        return hasBegun
                 || in.state()
                         .slots()
                         .find(unit.unit().member(machine).name())
@@ -102,18 +119,29 @@ final class InterruptionWatch {
         restarts.add(new Restart(machine, open == null ? since : Math.min(since, open.at()), at));
     }
 
-    /// Marks the servers that the restarts of this round have interrupted.
+    /// Marks the servers that the restarts of this round have interrupted. A server that reconnects late, because it
+    /// was down, interrupts those above it that have not waited for it.
     void save() {
         SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
-        for (Restart restart : restarts) {
-            for (Needs.Interrupted one : needs.interruptedBy(restart.machine())) {
-                changes.merge(
-                        one.server().machine(),
-                        marks -> interrupted(marks, restart, one.needed().machine()),
-                        (earlier, later) -> marks -> later.apply(earlier.apply(marks)));
-            }
-        }
+        restarts.forEach(restart -> interrupt(restart, marks -> true, changes));
+        reconnected.forEach(script -> interrupt(script, InterruptionWatch::hasRunScript, changes));
         units.changeMarks(changes);
+    }
+
+    private static boolean hasRunScript(Marks marks) {
+        return Reconnections.canRunScript(marks)
+                && Interruption.among(marks).stream().noneMatch(Interruption::isOpen);
+    }
+
+    private void interrupt(Restart restart, Predicate<Marks> applies, Map<Integer, UnaryOperator<Marks>> changes) {
+        for (Needs.Interrupted one : needs.interruptedBy(restart.machine())) {
+            changes.merge(
+                    one.server().machine(),
+                    marks -> applies.test(marks)
+                            ? interrupted(marks, restart, one.needed().machine())
+                            : marks,
+                    (earlier, later) -> marks -> later.apply(earlier.apply(marks)));
+        }
     }
 
     /// One restart is reported several times. An earlier one of the same machine that is still open continues.
@@ -143,7 +171,9 @@ final class InterruptionWatch {
                 needs.unitsBeside(node.machine()).forEach(beside::add);
                 needs.interruptedBy(node.machine())
                         .forEach(one -> above.add(one.server().unit()));
-                if (node.marks().first(Interruption.class) != null || hasInterruptingHost(node)) {
+                boolean wasInterrupted =
+                        node.marks().first(Interruption.class) != null || cured.contains(node.machine());
+                if (wasInterrupted || hasInterruptingHost(node)) {
                     needs.above(node.machine()).forEach(server -> above.add(server.unit()));
                 }
             }
@@ -159,7 +189,9 @@ final class InterruptionWatch {
             });
         }
         units.prefetch(above);
-        above.stream().filter(number -> has(State.WAITING, units.unit(number))).forEach(found::add);
+        above.stream()
+                .filter(number -> has(State.WAITING, units.unit(number)) || has(State.OWED, units.unit(number)))
+                .forEach(found::add);
         return found.stream().map(in.topology()::unit).toList();
     }
 
@@ -172,17 +204,26 @@ final class InterruptionWatch {
         return unit.hasMarks() && unit.nodes().stream().anyMatch(node -> Interruption.anyIs(state, node.marks()));
     }
 
+    private State nextState(Node server, Reconnections rules) {
+        if (rules.awaited(server, in.minute()).isPresent()) {
+            return State.WAITING;
+        }
+        return Reconnections.canRunScript(server.marks()) ? State.OWED : State.LEFT;
+    }
+
     /// Moves on the marks of the units in hand.
     void review(Reconnections rules) {
         SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
         for (UnitSnapshot unit : inHand.snapshots()) {
             for (Node node : unit.hasMarks() ? unit.nodes() : List.<Node>of()) {
-                State next = Reconnections.canRunScript(node.marks()) ? State.OWED : State.LEFT;
+                Command open = unit.state().open();
+                boolean isRunningScript = open != null && open.reconnects() && open.machine() == node.machine();
+                if (isRunningScript || node.marks().first(Interruption.class) == null) {
+                    continue;
+                }
+                State next = nextState(node, rules);
                 List<Interruption> moving = Interruption.among(node.marks()).stream()
-                        .filter(mark -> mark.state() == State.WAITING
-                                ? rules.awaited(node.machine(), mark, in.minute())
-                                        .isEmpty()
-                                : mark.state() == State.OWED && next == State.LEFT)
+                        .filter(mark -> mark.isPending() && mark.state() != next)
                         .toList();
                 if (!moving.isEmpty()) {
                     changes.put(

@@ -107,10 +107,11 @@ final class LiveDecisions {
             WorkingSet units,
             NearbyUnits nearby,
             LivenessCheck liveness,
-            OtherTrials trials) {
+            OtherTrials trials,
+            InterruptionWatch interruptions) {
         this.nearby = nearby;
         this.trials = trials;
-        this.interruptions = new InterruptionWatch(in, units, nearby);
+        this.interruptions = interruptions;
         this.in = in;
         this.start = in.state().position();
         this.minute = in.minute();

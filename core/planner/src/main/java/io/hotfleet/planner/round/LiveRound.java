@@ -57,7 +57,7 @@ final class LiveRound {
         this.groups = new GroupOutages(in);
         this.liveness = new LivenessCheck(in);
         this.interruptions = new InterruptionWatch(in, units, nearby);
-        this.decisions = new LiveDecisions(in, notBefore, units, nearby, liveness, memory.trials());
+        this.decisions = new LiveDecisions(in, notBefore, units, nearby, liveness, memory.trials(), interruptions);
     }
 
     /// Has the units counted again that the turn has looked at so far.

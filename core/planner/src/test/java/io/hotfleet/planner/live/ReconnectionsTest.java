@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.action.Holds;
+import io.hotfleet.planner.action.InterruptionChecks;
 import io.hotfleet.planner.machine.Interruption.State;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.ReportMeaning;
@@ -11,6 +12,8 @@ import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// What happens to interrupted servers once the needed one is back.
@@ -51,6 +54,7 @@ class ReconnectionsTest extends ApplicationStory {
         createTiers();
         withScripts("app-1");
         settle();
+        answer("db-1", Outcome.PROGRESS, "installing");
         switchOff("db-1");
         settle();
         assertThat(interruptions("app-1")).containsExactly(State.WAITING);
@@ -85,7 +89,23 @@ class ReconnectionsTest extends ApplicationStory {
         assertThat(work()).containsExactly(DATABASE, WEB);
 
         switchOn("app-1");
-        assertThat(work()).containsExactly(APP);
+        assertThat(work()).containsExactly(APP, WEB);
+    }
+
+    @Test
+    void lowerTierThatReturnsBeforeTheCommandStillGoesFirst() {
+        createTiers();
+        withScripts("app-1", "web-1");
+        switchOff("app-1");
+        settle();
+        hold("web-1");
+        switchOff("web-1");
+        complete("db-1");
+        fleet.lift("freeze");
+        switchOn("app-1");
+        switchOn("web-1");
+
+        assertThat(work()).containsExactly(APP, WEB);
     }
 
     @Test
@@ -98,6 +118,24 @@ class ReconnectionsTest extends ApplicationStory {
 
         assertThat(work())
                 .containsExactly(DATABASE, "app-1 " + BASELINE + " restart", "web-1 " + BASELINE + " restart");
+    }
+
+    @Test
+    void ownRestartOfAGroupsMemberReleasesTheTierAbove() {
+        inJanuary();
+        create();
+        servers("db", 1);
+        group("app", 2);
+        installed = BASELINE;
+        servers("web", 1);
+        needs(names("app", 2), "db-1");
+        needs(List.of("web-1"), "app");
+        withScripts("app-1", "app-2", "web-1");
+
+        assertThat(work())
+                .containsOnlyOnce(WEB)
+                .endsWith("app-2 " + BASELINE + " restart")
+                .contains("app-2 reconnect");
     }
 
     @Test
@@ -190,6 +228,27 @@ class ReconnectionsTest extends ApplicationStory {
     }
 
     @Test
+    void failingCheckOfAServerWithoutAScriptIsAProblemUntilItPasses() {
+        createTiers();
+        work();
+        long hour = fleet.minute() / 60 * 60;
+        settle(Duration.ofHours(3));
+
+        checked(hour - 60, false);
+        assertThat(problems(ProblemKind.NOT_RECONNECTED)).isEmpty();
+        checked(hour + 60, false);
+        assertThat(problems(ProblemKind.NOT_RECONNECTED)).containsExactly("app-1");
+        checked(hour + 120, true);
+        assertThat(problems(ProblemKind.NOT_RECONNECTED)).isEmpty();
+        assertThat(interruptions("app-1")).containsExactly(State.ENDED);
+    }
+
+    private void checked(long hour, boolean passed) {
+        new InterruptionChecks(fleet.context())
+                .record(List.of(new InterruptionChecks.Results(number("app-1"), hour, Map.of("shop", passed))));
+    }
+
+    @Test
     void agentThatDoesNotKnowTheCommandHasNoFailedUpdate() {
         createTiers();
         withScripts("app-1");
@@ -210,6 +269,17 @@ class ReconnectionsTest extends ApplicationStory {
         restart("db-1", RestartCause.CLEAN);
 
         assertThat(work()).isEmpty();
+    }
+
+    @Test
+    void shutdownBeforeTheCommandHasBegunRunsNoScript() {
+        createTiers();
+        withScripts("app-1");
+        settle();
+        switchOff("db-1");
+        settle();
+
+        assertThat(interruptions("app-1")).isEmpty();
     }
 
     @Test

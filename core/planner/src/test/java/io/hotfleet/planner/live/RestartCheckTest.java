@@ -20,12 +20,14 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -321,6 +323,38 @@ class RestartCheckTest {
             }
         }
         return orders;
+    }
+
+    /// Only the listed states of the other machine refuse the restart; see docs/applications.md.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    PARTNER_NEEDS_GUEST          | guest | partner    | HOTPATCHING RESTARTING HOLDS_SLOT UNCONFIRMED ON_HOLD STILL_INSTALLING
+                    PARTNER_NEEDS_GUEST          | host  | partner    | HOTPATCHING RESTARTING HOLDS_SLOT UNCONFIRMED ON_HOLD STILL_INSTALLING
+                    PARTNER_NEEDS_GUEST          | guest | other-host |
+                    GUEST_NEEDS_PARTNER          | guest | partner    | RESTARTING HOLDS_SLOT STILL_INSTALLING
+                    GUEST_NEEDS_PARTNER          | guest | other-host | RESTARTING HOLDS_SLOT STILL_INSTALLING
+                    GUEST_NEEDS_PARTNER          | host  | partner    |
+                    THIRD_NEEDS_CLUSTER          | guest | third      |
+                    THIRD_NEEDS_CLUSTER          | third | guest      |
+                    THIRD_NEEDS_PAIR             | host  | third      |
+                    THIRD_NEEDS_PAIR             | third | guest      |
+                    THIRD_NEEDS_PAIR_ON_ONE_HOST | guest | third      |
+                    THIRD_NEEDS_PAIR_ON_ONE_HOST | host  | third      | HOTPATCHING RESTARTING HOLDS_SLOT UNCONFIRMED ON_HOLD STILL_INSTALLING
+                    """)
+    void aNeedRefusesOnlyForWorkAndHoldsOnTheOtherSide(Layout layout, String asking, String other, String refusing) {
+        List<String> refused = new ArrayList<>();
+        Set<State> states = EnumSet.of(State.ON_HOLD, State.STILL_INSTALLING);
+        states.addAll(without(OF_SERVERS, State.STOPPED));
+        for (State state : states) {
+            SmallEstate estate = new SmallEstate(layout, Map.of(other, state));
+            boolean slot = estate.getsSlot(asking);
+            assertThat(estate.isReached()).as(state.name()).isTrue();
+            assertThat(estate.getsCommand(asking)).as(state.name()).isEqualTo(slot);
+            if (!slot) {
+                refused.add(state.name());
+            }
+        }
+        assertThat(String.join(" ", refused)).isEqualTo(Objects.toString(refusing, ""));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.live;
 
+import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.cluster.LimitsBody;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
@@ -87,7 +88,15 @@ final class SmallEstate extends HostStory {
         /// [#PAIR_ON_ONE_HOST] with `allowOutages` for the group.
         ALLOWED_OUTAGE,
         /// [#SERVICE_ON_ONE_HOST] without a guest on any other host.
-        SERVICE_ON_THE_ONLY_HOST;
+        SERVICE_ON_THE_ONLY_HOST,
+        PARTNER_NEEDS_GUEST,
+        GUEST_NEEDS_PARTNER,
+        /// The third machine names the guest, which is a node of a cluster with the partner.
+        THIRD_NEEDS_CLUSTER,
+        /// It names both members of a [#PAIR].
+        THIRD_NEEDS_PAIR,
+        /// The same with [#ALLOWED_OUTAGE].
+        THIRD_NEEDS_PAIR_ON_ONE_HOST;
 
         /// Whether the guest's restart would stop a service although everything else is up.
         boolean lacksSpare() {
@@ -186,13 +195,14 @@ final class SmallEstate extends HostStory {
         switch (layout) {
             case PARTNER_COMES_FIRST -> create("'order': [{'first': ['partner'], 'then': ['guest']}]");
             case PARTNER_COMES_LATER -> create("'order': [{'first': ['guest'], 'then': ['partner']}]");
-            case ALLOWED_OUTAGE -> create("'allowOutages': ['web']");
+            case ALLOWED_OUTAGE, THIRD_NEEDS_PAIR_ON_ONE_HOST -> create("'allowOutages': ['web']");
             default -> create();
         }
         add(null, HOST, OTHER_HOST);
         switch (layout) {
             case CLUSTER -> declare(null, new Quorum.Mode(true, true), GUEST, PARTNER);
             case CLAIMED_CLUSTER -> claim(GUEST, PARTNER);
+            case THIRD_NEEDS_CLUSTER -> declare(null, Quorum.Mode.DEFAULT, GUEST, PARTNER);
             case WITNESS_HOST -> {
                 add(null, PARTNER);
                 declare(PARTNER, Quorum.Mode.DEFAULT, GUEST, THIRD);
@@ -212,7 +222,13 @@ final class SmallEstate extends HostStory {
                 limit(new LimitsBody(2, 2, null), GUEST, PARTNER, THIRD);
                 fleet.remove(number(THIRD));
             }
-            case REPORTED_GROUP, GROUP_WITHOUT_HEARTBEATS, PAIR, PAIR_ON_ONE_HOST, ALLOWED_OUTAGE -> {
+            case REPORTED_GROUP,
+                    GROUP_WITHOUT_HEARTBEATS,
+                    PAIR,
+                    PAIR_ON_ONE_HOST,
+                    ALLOWED_OUTAGE,
+                    THIRD_NEEDS_PAIR,
+                    THIRD_NEEDS_PAIR_ON_ONE_HOST -> {
                 add(null, GUEST, PARTNER);
                 fleet.register(new MachineGroup("web", MachineGroup.Kind.GENERAL, List.of(GUEST, PARTNER)));
             }
@@ -231,7 +247,8 @@ final class SmallEstate extends HostStory {
                 reportDomain("corp.example", GUEST, PARTNER);
                 reportDomain("shop.example", THIRD);
             }
-            case PARTNER_COMES_FIRST, PARTNER_COMES_LATER -> add(null, GUEST, PARTNER);
+            case PARTNER_COMES_FIRST, PARTNER_COMES_LATER, PARTNER_NEEDS_GUEST, GUEST_NEEDS_PARTNER ->
+                add(null, GUEST, PARTNER);
             case GUEST_CLAIMS -> {
                 declare(null, Quorum.Mode.DEFAULT, PARTNER, THIRD);
                 claim(GUEST);
@@ -245,17 +262,42 @@ final class SmallEstate extends HostStory {
             List<Placement> placements = placements();
             fleet.setPolicy(fleet.model().plan().definition().policy().with(PolicySetting.PLACEMENTS, placements));
         }
+        declareNeeds();
         list(HOST, GUEST, states.get(GUEST) != State.DOWN);
         list(OTHER_HOST, PARTNER, states.get(PARTNER) != State.STOPPED);
         silent.addAll(in(State.NEVER_SEEN));
         silent.addAll(in(State.STOPPED));
     }
 
+    private void declareNeeds() {
+        if (layout == Layout.THIRD_NEEDS_CLUSTER || layout == Layout.THIRD_NEEDS_PAIR) {
+            add(null, THIRD);
+        }
+        switch (layout) {
+            case PARTNER_NEEDS_GUEST -> needs(PARTNER, GUEST);
+            case GUEST_NEEDS_PARTNER -> needs(GUEST, PARTNER);
+            case THIRD_NEEDS_CLUSTER -> needs(THIRD, GUEST);
+            case THIRD_NEEDS_PAIR, THIRD_NEEDS_PAIR_ON_ONE_HOST -> needs(THIRD, GUEST, PARTNER);
+            default -> {}
+        }
+    }
+
+    private void needs(String server, String... needed) {
+        fleet.setPolicy(present()
+                .with(
+                        PolicySetting.APPLICATIONS,
+                        List.of(new ApplicationEntry(null, List.of(server), List.of(needed)))));
+    }
+
     private List<Placement> placements() {
         Placement both = Placement.on(HOST, List.of(GUEST, PARTNER), List.of());
         return switch (layout) {
             case SERVICE_ON_THE_ONLY_HOST -> List.of(both);
-            case PAIR_ON_ONE_HOST, PROPOSED_ON_ONE_HOST, SERVICE_ON_ONE_HOST, ALLOWED_OUTAGE -> {
+            case PAIR_ON_ONE_HOST,
+                    PROPOSED_ON_ONE_HOST,
+                    SERVICE_ON_ONE_HOST,
+                    ALLOWED_OUTAGE,
+                    THIRD_NEEDS_PAIR_ON_ONE_HOST -> {
                 add(null, THIRD);
                 yield List.of(both, Placement.on(OTHER_HOST, List.of(THIRD), List.of()));
             }

@@ -53,10 +53,18 @@ final class Coverage {
         GUESTS_OFF_FOR_OTHER_REASONS(0, 20),
         HOST_OF_FARM(0, 50),
         HOST_OF_DOMAINS(0, 50),
-        NO_ALARM(0, 1);
+        NO_ALARM(0, 1),
+
+        // In histories with applications.
+        INTERRUPTED(0, 1),
+        INTERRUPTED_BY_HOST(0, 10),
+        RECONNECTION(0, 2),
+        RECONNECTION_IN_TURN(0, 5),
+        FAILED_RECONNECTION(0, 50);
 
         static final Set<Rule> GENERAL = EnumSet.range(RING_ORDER, WITHDRAWAL);
         static final Set<Rule> OF_HOSTS = EnumSet.range(HOST_UPDATE, NO_ALARM);
+        static final Set<Rule> OF_APPLICATIONS = EnumSet.range(INTERRUPTED, FAILED_RECONNECTION);
 
         private final int percentMin;
         private final int historiesPerJudgementMax;

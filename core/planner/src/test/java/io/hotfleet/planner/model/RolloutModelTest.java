@@ -54,6 +54,18 @@ class RolloutModelTest {
     }
 
     @Test
+    @Timeout(value = 2, unit = TimeUnit.HOURS)
+    void noMonthOfAnApplicationBreaksARule() {
+        Coverage coverage = new Coverage();
+        seeds().parallel().forEach(seed -> {
+            ApplicationHistory history = new ApplicationHistory(seed);
+            history.trace(store(seed));
+            coverage.add(history.coverage());
+        });
+        coverage.check(Coverage.Rule.OF_APPLICATIONS);
+    }
+
+    @Test
     void aSeedRepeatsItsHistory() {
         assertThat(History.of(1).trace(MemoryFleetUnderTest::new))
                 .anyMatch(line -> line.contains("command for"))

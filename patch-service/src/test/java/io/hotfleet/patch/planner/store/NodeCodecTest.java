@@ -8,6 +8,7 @@ import io.hotfleet.patch.testing.Api;
 import io.hotfleet.planner.machine.AwaitedGuests;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.HostOutage;
+import io.hotfleet.planner.machine.Interruption;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Mark.Event;
 import io.hotfleet.planner.machine.Mark.Kind;
@@ -59,6 +60,8 @@ class NodeCodecTest extends LiveTest {
         STILL_FAILING 8 false KB2
         GUESTS_OFF 8 true KB2
         AWAITED_GUESTS 38 true 2 7 KB2 3 - 97,-12
+        RECONNECT_SCRIPT 0 false -
+        INTERRUPTED 9 false FAILED 3 4 8 exit+code+1
         LEAVING_CLUSTER 8 false KB2
         LEFT_CLUSTER 8 false KB2
         LEFT_CLUSTER_AGAIN 8 false KB2
@@ -133,6 +136,8 @@ class NodeCodecTest extends LiveTest {
                     new Event(Kind.STILL_FAILING, "KB2", 8, false),
                     new Event(Kind.GUESTS_OFF, "KB2", 8, true),
                     new AwaitedGuests(new AwaitedGuests.Pending(3, List.of(), List.of(97, -12)), 38, 2, 7, "KB2", true),
+                    new Mark.ReconnectScript(),
+                    new Interruption(Interruption.State.FAILED, 3, 4, 8, 9, "exit code 1"),
                     new Event(Kind.LEAVING_CLUSTER, "KB2", 8, false),
                     new Event(Kind.LEFT_CLUSTER, "KB2", 8, false),
                     new Event(Kind.LEFT_CLUSTER_AGAIN, "KB2", 8, false),
