@@ -144,6 +144,28 @@ class LiveHealthTest extends LiveTest {
     }
 
     @Test
+    void aCheckThatFailsAfterAnInterruptionNamesTheApplicationUntilItPasses() {
+        inJanuary("{'applications': [{'application': 'erp', 'machines': ['b'], 'needs': ['a']}]}")
+                .machines(null, List.of("a", "b"));
+        settle(Duration.ofMinutes(1));
+        fleet.done(fleet.commands().getFirst());
+        settle(Duration.ofMinutes(1));
+        settle(Duration.ofHours(3));
+
+        sendCheck(1, false);
+        assertThat(Api.get(fleet.path("/problems")).toString()).contains("erp may be down. It needs a,");
+        sendCheck(2, true);
+        assertThat(Api.get(fleet.path("/problems")).findValuesAsText("kind")).doesNotContain("NOT_RECONNECTED");
+    }
+
+    private void sendCheck(int hour, boolean passed) {
+        Api.post(
+                        fleet.path("/signals"),
+                        List.of(Map.of("machine", "b", "hour", at(hour).toString(), "checks", Map.of("shop", passed))))
+                .ok();
+    }
+
+    @Test
     void aLeakSendsAMessageAndHoldsNothing() {
         updatePilotWith(hour -> Map.of("metrics", Map.of("lsassPrivateBytes", 2e8 + 2e7 * Math.max(0, hour))));
         passHours(49, RUNNING);

@@ -1,11 +1,11 @@
 package io.hotfleet.planner.round;
 
-import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.cluster.Needs;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Interruption;
 import io.hotfleet.planner.machine.Interruption.State;
+import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;

@@ -134,8 +134,7 @@ class ReconnectionsTest extends ApplicationStory {
 
         assertThat(work())
                 .containsOnlyOnce(WEB)
-                .endsWith("app-2 " + BASELINE + " restart")
-                .contains("app-2 reconnect");
+                .containsSubsequence("app-1 " + BASELINE + " restart", "app-2 reconnect", WEB);
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.planner.machine.Member;
@@ -185,6 +187,25 @@ class ServerStatesTest extends FleetStory {
                 .machines()
                 .map(member -> of(member.name()).state())
                 .toList();
+    }
+
+    @Test
+    void neededServerWaitsForTheHoldOnAServerThatItWouldInterrupt() {
+        createRings();
+        notEligible("late-1");
+        servers("app", 1);
+        fleet.setPolicy(fleet.model()
+                .plan()
+                .definition()
+                .policy()
+                .with(
+                        PolicySetting.APPLICATIONS,
+                        List.of(new ApplicationEntry("erp", List.of("app-1"), List.of("late-1")))));
+        hold("app-1");
+        settle();
+
+        assertThat(reason("late-1"))
+                .isEqualTo("cannot restart without interrupting app-1, which waits for the hold “change freeze”");
     }
 
     private String reason(String machine) {
