@@ -163,11 +163,11 @@ class ReconnectingApplicationTest {
         application = new FragileApplication(database.admin());
         fleet.enterServersFor(HOTPATCH, """
                 {"rings": [{"name": "all", "sharePercent": 100, "soakMinutes": 0}],
-                 "healthChecks": [{"name": "login", "role": "billing-app", "http": "%s/health"}]}""".formatted(application.url()), DB, APP);
+                 "healthChecks": [{"name": "login", "role": "billing-app", "http": "%s/health"}]}""".formatted(application.url()), DB);
+        fleet.patch("PUT", "/machines", """
+                [{"machine": "erp-app", "product": "windows-server-2025", "kb": "KB5050009", "roles": ["billing-app"]}]""");
         fleet.patch("POST", "/machine-edits", """
                 {"machines": ["erp-app"], "application": "billing", "needs": %s}""".formatted(needs));
-        fleet.patch("PUT", "/machines", """
-                [{"machine": "erp-app", "product": "windows-server-2025", "roles": ["billing-app"]}]""");
         db = fleet.server(DB);
         db.given("$Fake.nodes = @{}; $Fake.offers = @{ %s = 'restart' }".formatted(CUMULATIVE));
         db.install("").succeeded();

@@ -87,7 +87,7 @@ class SnapshotStepTest {
         }
 
         awaitCleanUp(WEB, "web-2", "dc-1");
-        assertThat(Instant.parse(steps(WEB).at("/0/dueAt").asText()))
+        assertThat(Instant.parse(steps(WEB).at("/0/afterwardsDue").asText()))
                 .isAfterOrEqualTo(beforeTheWork.plus(Duration.ofMinutes(KEEP_MINUTES - 1)));
         assertThat(vCenter.snapshots()).map(Snapshot::name).containsExactly("golden");
         assertThat(steps(WEB).findValuesAsText("note"))
@@ -305,7 +305,7 @@ class SnapshotStepTest {
 
     private void awaitDue(String machine) {
         OwnStack.await(() -> {
-            JsonNode due = steps(machine).at("/0/dueAt");
+            JsonNode due = steps(machine).at("/0/afterwardsDue");
             return due.isTextual() && !Instant.parse(due.asText()).isAfter(fleetTime());
         });
     }
@@ -321,7 +321,7 @@ class SnapshotStepTest {
     }
 
     private JsonNode steps(String machine) {
-        return fleet.patch("GET", "/machines/" + machine + "/steps", null);
+        return fleet.patch("GET", "/machines/" + machine + "/steps", null).path("items");
     }
 
     private Instant fleetTime() {
