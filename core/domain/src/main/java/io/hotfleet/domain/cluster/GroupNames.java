@@ -2,11 +2,11 @@ package io.hotfleet.domain.cluster;
 
 import io.hotfleet.windows.HostName;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
@@ -30,14 +30,23 @@ public final class GroupNames {
 
     private static final int CHARS_MAX = 255;
     private static final int HEX = 16;
+    private static final int ASCII = 128;
     private static final Pattern CODE = Pattern.compile("_x([0-9a-f]{4})");
     private static final Pattern WITH_CHECKSUM = Pattern.compile("(.+)\\.[0-9a-f]{8}");
 
     private GroupNames() {}
 
     public static String of(String owner, String part) {
-        String name = owner + "."
-                + part.chars().mapToObj(unit -> spelled((char) unit)).collect(Collectors.joining());
+        StringBuilder spelling = new StringBuilder(owner).append('.');
+        for (int i = 0; i < part.length(); i++) {
+            char unit = part.charAt(i);
+            if (unit < ASCII && Character.isLetterOrDigit(unit)) {
+                spelling.append(unit);
+            } else {
+                spelling.append(spelled(unit));
+            }
+        }
+        String name = spelling.toString();
         if (name.length() <= CHARS_MAX) {
             return name;
         }
@@ -50,7 +59,7 @@ public final class GroupNames {
     public static String checksum(String source) {
         CRC32 checksum = new CRC32();
         checksum.update(source.getBytes(StandardCharsets.UTF_8));
-        return "%08x".formatted(checksum.getValue());
+        return HexFormat.of().toHexDigits((int) checksum.getValue());
     }
 
     public static String withChecksum(String name, String checksum) {

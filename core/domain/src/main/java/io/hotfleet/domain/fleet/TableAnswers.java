@@ -51,8 +51,15 @@ public final class TableAnswers {
 
     /// A cell as answers name it: on one line, after its heading.
     public static String cell(String heading, String cell) {
-        String shown = (heading + ": " + cell).replaceAll("\\p{Cc}", " ");
-        return shown.substring(0, Math.min(shown.length(), CELL_CHARS_MAX));
+        // No regular expression, because an answer may be looked up for each row.
+        StringBuilder shown = new StringBuilder(heading).append(": ").append(cell);
+        shown.setLength(Math.min(shown.length(), CELL_CHARS_MAX));
+        for (int i = 0; i < shown.length(); i++) {
+            if (Character.isISOControl(shown.charAt(i))) {
+                shown.setCharAt(i, ' ');
+            }
+        }
+        return shown.toString();
     }
 
     public static String options(List<String> answers) {

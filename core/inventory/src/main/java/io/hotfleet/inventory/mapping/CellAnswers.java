@@ -18,6 +18,7 @@ public final class CellAnswers {
     private static final int REMEMBERED_MAX = 10_000;
 
     private final List<String> header;
+    private final Map<Integer, String> unwrappedHeadings = new HashMap<>();
     private final TableSelection selection;
 
     /// For each column that has an answer, the meanings of the cells that it has had so far.
@@ -75,7 +76,7 @@ public final class CellAnswers {
 
     /// A cell as answers name it.
     public String named(int index, String cell) {
-        return named(PlainText.unwrapped(header.get(index)), cell);
+        return named(unwrappedHeadings.computeIfAbsent(index, unused -> PlainText.unwrapped(header.get(index))), cell);
     }
 
     public static String named(String heading, String cell) {

@@ -2,6 +2,7 @@ package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.TableFindings.NameOwner;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Gives each group of the tables a name of its own, which it keeps in later tables.
@@ -22,8 +23,11 @@ import org.jspecify.annotations.NullMarked;
 /// owns a name that other cells could give too, and every rival gets a checksum after that name.
 @NullMarked
 final class DerivedNames {
+    private record Owner(DerivedName group, Collection<String> members) {}
+
     private final Map<String, NameOwner> remembered;
-    private final Map<String, NameOwner> given = new TreeMap<>();
+    /// By name in lower case.
+    private final Map<String, Owner> given = new HashMap<>();
 
     /// @param remembered by the live fleet
     DerivedNames(Map<String, NameOwner> remembered) {
@@ -34,21 +38,29 @@ final class DerivedNames {
     ///
     /// @param groups with the fleet's names of their members
     Function<DerivedName, String> name(Map<DerivedName, ? extends Collection<String>> groups) {
-        Map<String, List<DerivedName>> rivals =
-                groups.keySet().stream().collect(Collectors.groupingBy(group -> NameIndex.lower(group.name())));
+        Map<String, List<DerivedName>> rivals = HashMap.newHashMap(groups.size());
+        groups.keySet()
+                .forEach(group -> rivals.computeIfAbsent(NameIndex.lower(group.name()), unused -> new ArrayList<>(1))
+                        .add(group));
         Map<String, String> renamed = new HashMap<>();
         rivals.forEach((name, same) -> {
-            Optional<DerivedName> owner = owner(name, same, groups);
+            Optional<DerivedName> owner =
+                    same.size() == 1 && remembered.isEmpty() ? Optional.of(same.getFirst()) : owner(name, same, groups);
             for (DerivedName group : same) {
                 boolean owns = owner.equals(Optional.of(group));
                 if (!owns) {
                     renamed.put(group.source(), group.withChecksum());
                 }
                 if (!owns || group.isAmbiguous()) {
-                    remember(owns ? name : group.withChecksum(), group, Objects.requireNonNull(groups.get(group)));
+                    given.put(
+                            owns ? name : NameIndex.lower(group.withChecksum()),
+                            new Owner(group, Objects.requireNonNull(groups.get(group))));
                 }
             }
         });
+        if (renamed.isEmpty()) {
+            return DerivedName::name;
+        }
         return label -> {
             List<DerivedName> same = rivals.getOrDefault(NameIndex.lower(label.name()), List.of());
             String unchanged = same.size() > 1 && !groups.containsKey(label) ? label.withChecksum() : label.name();
@@ -84,29 +96,34 @@ final class DerivedNames {
     }
 
     /// A table may list only some members of its group.
-    private void remember(String name, DerivedName group, Collection<String> members) {
-        Set<String> all = ignoringCase(members);
-        NameOwner earlier = remembered.get(NameIndex.lower(name));
-        if (earlier != null && earlier.source().equals(group.checksum())) {
+    private NameOwner updated(String name, Owner owner) {
+        String source = owner.group().checksum();
+        Set<String> all = ignoringCase(owner.members());
+        NameOwner earlier = remembered.get(name);
+        if (earlier != null && earlier.source().equals(source)) {
             all.addAll(earlier.machines());
         }
-        given.put(NameIndex.lower(name), new NameOwner(group.checksum(), List.copyOf(all)));
+        return new NameOwner(source, List.copyOf(all));
     }
 
-    /// What the fleet is to remember.
+    /// What the fleet is to remember. If those are too many, the names that it already has come first.
     ///
     /// @param leaves whether a machine leaves the fleet
     Map<String, NameOwner> owners(Predicate<String> leaves) {
-        Map<String, NameOwner> all = new TreeMap<>(remembered);
-        all.putAll(given);
         Map<String, NameOwner> owners = new TreeMap<>();
-        all.forEach((name, owner) -> {
-            List<String> staying =
-                    owner.machines().stream().filter(leaves.negate()).toList();
-            if (!staying.isEmpty() && owners.size() < TableChoices.ENTRIES_MAX) {
-                owners.put(name, new NameOwner(owner.source(), staying));
-            }
-        });
+        Stream.concat(remembered.keySet().stream(), given.keySet().stream().sorted())
+                .distinct()
+                .takeWhile(unused -> owners.size() < TableChoices.ENTRIES_MAX)
+                .forEachOrdered(name -> {
+                    Owner listed = given.get(name);
+                    NameOwner owner =
+                            listed == null ? Objects.requireNonNull(remembered.get(name)) : updated(name, listed);
+                    List<String> staying =
+                            owner.machines().stream().filter(leaves.negate()).toList();
+                    if (!staying.isEmpty()) {
+                        owners.put(name, new NameOwner(owner.source(), staying));
+                    }
+                });
         return owners;
     }
 

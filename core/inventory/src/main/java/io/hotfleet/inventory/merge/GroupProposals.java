@@ -7,13 +7,12 @@ import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.GroupAnswers;
-import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
-import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
@@ -22,12 +21,14 @@ import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -46,7 +47,25 @@ record GroupProposals(
         GroupAnswers answers,
         DerivedNames names,
         Assumptions assumed) {
-    private static final int SECONDS_A_MINUTE = 60;
+    /// @param roles without their [RoleSides]
+    private record Purpose(List<String> roles, boolean hasSide) {
+        /// Empty unless it is an ordinary server.
+        static Optional<Purpose> of(Machine machine) {
+            List<String> roles = machine.facts().roles();
+            boolean isOrdinary = !Product.isClient(machine.facts().product())
+                    && !roles.contains(MachineRole.DOMAIN_CONTROLLER)
+                    && !roles.contains(MachineRole.HYPER_V);
+            return isOrdinary
+                    ? Optional.of(new Purpose(
+                            roles.stream()
+                                    .map(RoleSides::without)
+                                    .distinct()
+                                    .sorted()
+                                    .toList(),
+                            RoleSides.hasOne(machine)))
+                    : Optional.empty();
+        }
+    }
 
     /// Whether the fleet has groups that only the proposals can supply.
     boolean mayAddGroups() {
@@ -71,41 +90,47 @@ record GroupProposals(
                 .map(HostName::label)
                 .collect(Collectors.toSet());
         IntUnaryOperator rings = statedRings(policy);
-        Set<String> testServers = testServers(policy, rings, patchGroups);
+        IntPredicate isTestServer = testServers(policy, rings, patchGroups);
         Map<String, String> pools = labels(ColumnUse.POOL);
         Map<String, String> applications = labels(ColumnUse.APPLICATION);
         // A column may spell a domain otherwise than DNS does, so the two are not mixed.
         Map<String, String> domains = byMachine(columns -> columns.likelyDomains);
         domains.putAll(byMachine(columns -> columns.domains));
         boolean hasFleetFile = files.stream().anyMatch(InventoryFile::isFleetFile);
+        IdentityHashMap<Facts, Optional<Purpose>> purposes = new IdentityHashMap<>();
         List<GroupCandidates.Server> servers = new ArrayList<>();
-        for (Machine machine : machines) {
+        for (int i = 0; i < machines.size(); i++) {
+            Machine machine = machines.get(i);
             String name = machine.name();
-            boolean excluded =
-                    grouped.contains(name) || testServers.contains(name) || hosts.contains(HostName.label(name));
-            if (!excluded && isOrdinaryServer(machine) && !(hasFleetFile && lookup.isOnlyInFleetFiles(name))) {
+            Optional<Purpose> purpose = purposes.computeIfAbsent(machine.facts(), unused -> Purpose.of(machine));
+            boolean excluded = machine.cluster() != null
+                    || grouped.contains(name)
+                    || isTestServer.test(i)
+                    || (!hosts.isEmpty() && hosts.contains(HostName.label(name)));
+            if (!excluded && purpose.isPresent() && !(hasFleetFile && lookup.isOnlyInFleetFiles(name))) {
                 servers.add(new GroupCandidates.Server(
+                        i,
                         name,
                         domains.isEmpty() ? lookup.domain(name) : domains.getOrDefault(name, ""),
                         pools.getOrDefault(name, ""),
                         applications.getOrDefault(name, ""),
-                        machine.facts().roles().stream()
-                                .map(RoleSides::without)
-                                .distinct()
-                                .sorted()
-                                .toList(),
-                        RoleSides.hasOne(machine)));
+                        purpose.get().roles(),
+                        purpose.get().hasSide()));
             }
         }
-        Map<String, MaintenanceWindow> windows = windows(policy, rings);
+        WindowTurns turns = new WindowTurns(machines, policy, rings, assumed);
         List<GroupProposal> all = new GroupCandidates(servers, answers, names)
                 .toList().stream()
-                        .filter(proposal -> !guessed.containsAll(proposal.machines()))
-                        .map(proposal -> judged(proposal, windows, policy))
+                        .filter(found -> !guessed.containsAll(found.proposal().machines()))
+                        .map(turns::judged)
                         .toList();
         long answered = all.stream().filter(one -> !one.lacksAnswer()).count();
+        // Which ones are cut off must not depend on the order of the rows.
         return all.stream()
-                .sorted(Comparator.comparing(GroupProposal::lacksAnswer).thenComparing(one -> !one.preselected()))
+                .sorted(Comparator.comparing(GroupProposal::lacksAnswer)
+                        .thenComparing(one -> !one.preselected())
+                        .thenComparing(GroupProposal::evidence)
+                        .thenComparing(GroupProposal::name))
                 .limit(Math.max(answered, TableChoices.ENTRIES_MAX))
                 .sorted(Comparator.comparing(GroupProposal::evidence)
                         .thenComparing(GroupProposal::name, String.CASE_INSENSITIVE_ORDER))
@@ -131,73 +156,19 @@ record GroupProposals(
                 machine -> RingUnit.Takes.UNKNOWN)::stated;
     }
 
-    /// Similar names are weak evidence, so they apply by default only if all turns fit into one opening of their
-    /// window.
-    private GroupProposal judged(GroupProposal proposal, Map<String, MaintenanceWindow> windows, Policy policy) {
-        if (proposal.evidence() != GroupProposal.Evidence.NAMES || !proposal.lacksAnswer()) {
-            return proposal;
-        }
-        Map<MaintenanceWindow, Integer> turns = new HashMap<>();
-        proposal.machines().stream()
-                .filter(windows::containsKey)
-                .forEach(name -> turns.merge(windows.get(name), 1, Integer::sum));
-        boolean fits = turns.entrySet().stream()
-                .allMatch(shared -> shared.getValue() == 1
-                        || seconds(shared.getValue(), policy) <= shared.getKey().seconds());
-        return fits ? proposal.preselecting() : proposal.costingAWindow();
-    }
-
-    /// The last turn begins only if it would still fit at its longest.
-    private long seconds(int turns, Policy policy) {
-        long usual =
-                (long) assumed.cumulativeInstall().seconds() + assumed.restart().seconds();
-        long longest = assumed.longestSeconds(assumed.cumulativeInstall(), true, 0);
-        if (policy.installsOtherUpdates()) {
-            usual += assumed.furtherInstall().seconds();
-            longest += assumed.furtherInstall().longestSeconds();
-        }
-        return (turns - 1) * usual + (long) policy.clusterSoak() * SECONDS_A_MINUTE + longest;
-    }
-
-    /// By machine, its own window or else that of its ring.
-    private Map<String, MaintenanceWindow> windows(Policy policy, IntUnaryOperator rings) {
-        List<MaintenanceWindow> ofRings = policy.windowsOfRings();
-        Map<Window, MaintenanceWindow> resolved = new HashMap<>();
-        Map<String, MaintenanceWindow> windows = new HashMap<>();
-        for (int i = 0; i < machines.size(); i++) {
-            Window own = machines.get(i).window();
-            MaintenanceWindow window =
-                    own == null ? ofRings.get(rings.applyAsInt(i)) : resolved.computeIfAbsent(own, Window::resolve);
-            if (window != null) {
-                windows.put(machines.get(i).name(), window);
-            }
-        }
-        return windows;
-    }
-
-    private static boolean isOrdinaryServer(Machine machine) {
-        return machine.cluster() == null
-                && !Product.isClient(machine.facts().product())
-                && !machine.facts().roles().contains(MachineRole.DOMAIN_CONTROLLER)
-                && !machine.facts().roles().contains(MachineRole.HYPER_V);
-    }
-
-    private Set<String> testServers(Policy policy, IntUnaryOperator rings, Map<String, String> patchGroups) {
+    /// By the position of a machine.
+    private IntPredicate testServers(Policy policy, IntUnaryOperator rings, Map<String, String> patchGroups) {
         Map<String, Boolean> judged = new HashMap<>();
-        Predicate<String> isTest = word -> judged.computeIfAbsent(word, PatchGroup::namesTests);
         Map<String, String> environments = labels(ColumnUse.ENVIRONMENT);
-        Set<String> found = new HashSet<>();
-        for (int i = 0; i < machines.size(); i++) {
-            String name = machines.get(i).name();
+        List<String> ringNames = policy.ringNames();
+        return machine -> {
+            String name = machines.get(machine).name();
             String group = patchGroups.getOrDefault(name, "");
             // A production server may be patched with the test servers, so its environment decides first.
             String word =
-                    environments.getOrDefault(name, group.isEmpty() ? policy.ringName(rings.applyAsInt(i)) : group);
-            if (isTest.test(word)) {
-                found.add(name);
-            }
-        }
-        return found;
+                    environments.getOrDefault(name, group.isEmpty() ? ringNames.get(rings.applyAsInt(machine)) : group);
+            return judged.computeIfAbsent(word, PatchGroup::namesTests);
+        };
     }
 
     private Map<String, String> labels(ColumnUse use) {

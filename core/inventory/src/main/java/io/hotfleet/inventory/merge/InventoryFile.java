@@ -76,6 +76,8 @@ public final class InventoryFile {
     private final SizeLimit limit;
     private final ReadOptions options;
     private final Namesakes namesakes;
+    /// Most rows have the window of the row before, and comparing it is cheaper than hashing it.
+    private Window lastWindow;
 
     public InventoryFile(String name, Kind kind, ReadOptions options) {
         this(name, kind, options, SizeLimit.ofThisHeap());
@@ -203,7 +205,10 @@ public final class InventoryFile {
     }
 
     private Window shared(Window window) {
-        return window == null ? null : windows.computeIfAbsent(window, same -> same);
+        if (window != null && !window.equals(lastWindow)) {
+            lastWindow = windows.computeIfAbsent(window, same -> same);
+        }
+        return window == null ? null : lastWindow;
     }
 
     /// What a command on a machine tells of it.

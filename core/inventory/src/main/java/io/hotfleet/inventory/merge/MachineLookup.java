@@ -1,9 +1,9 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.inventory.document.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,7 +27,10 @@ final class MachineLookup {
 
     /// The fleet's names of the machines; several if the name is ambiguous.
     List<String> find(String name) {
-        return mentions(name).stream().map(one -> one.displayName(names)).toList();
+        List<Mentions> found = mentions(name);
+        return found.size() == 1
+                ? List.of(found.getFirst().displayName(names))
+                : found.stream().map(one -> one.displayName(names)).toList();
     }
 
     /// Whether the files name a machine that is not in the fleet, or a file or row that may name it was unreadable.
@@ -51,7 +54,8 @@ final class MachineLookup {
 
     /// The machine's DNS domain in lower case; empty if no file specifies it.
     String domain(String name) {
-        String key = mentions(name).stream().findFirst().map(one -> one.key).orElse("");
+        List<Mentions> found = names.hasDomains() ? mentions(name) : List.of();
+        String key = found.isEmpty() ? "" : found.getFirst().key;
         return key.contains(".") ? key.substring(key.indexOf('.') + 1) : "";
     }
 
@@ -65,8 +69,16 @@ final class MachineLookup {
         return machines.values().stream().map(one -> one.displayName(names)).toList();
     }
 
+    /// Runs for every row of some columns, so it uses no stream.
     private List<Mentions> mentions(String name) {
-        return keys(name).stream().map(machines::get).filter(Objects::nonNull).toList();
+        List<Mentions> found = new ArrayList<>(1);
+        for (String key : keys(name)) {
+            Mentions machine = machines.get(key);
+            if (machine != null) {
+                found.add(machine);
+            }
+        }
+        return found;
     }
 
     private List<String> keys(String name) {

@@ -87,7 +87,11 @@ final class NameIndex {
 
     /// The keys of all machines that a name without a domain may mean.
     List<String> candidates(String lower) {
-        return each(fullNames.containsKey(lower) ? lower : uncut(lower))
+        Object labels = fullNames.containsKey(lower) ? lower : uncut(lower);
+        if (labels instanceof String label && fullNames.getOrDefault(label, label) instanceof String only) {
+            return List.of(only);
+        }
+        return each(labels)
                 .flatMap(label -> each(fullNames.getOrDefault(label, label)))
                 .toList();
     }
@@ -115,6 +119,11 @@ final class NameIndex {
         Set<String> names = new TreeSet<>();
         several.forEach(one -> names.add((String) one));
         return names;
+    }
+
+    /// Whether any machine has a fully qualified name.
+    boolean hasDomains() {
+        return !fullNames.isEmpty();
     }
 
     /// Whether the short name stands for one machine only.

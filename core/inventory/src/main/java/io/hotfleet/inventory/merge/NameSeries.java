@@ -2,9 +2,10 @@ package io.hotfleet.inventory.merge;
 
 import io.hotfleet.inventory.fact.PairSides;
 import io.hotfleet.windows.HostName;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,41 +30,64 @@ final class NameSeries {
     private static final Set<String> SHORT_SIDES = Set.of("pri", "sec");
 
     private final Map<String, Integer> sidesByStem = new HashMap<>();
-    private final Set<String> labels = new HashSet<>();
-    private final Map<String, List<String>> stemsByLabel = new HashMap<>();
-    private final Map<String, Integer> sizes = new HashMap<>();
+    /// The labels that end in no digit.
+    private final Set<String> unnumbered = new HashSet<>();
 
-    NameSeries(List<String> names) {
-        names.forEach(name -> labels.add(HostName.label(name)));
-        labels.forEach(label -> withoutSide(label).ifPresent(stem -> sidesByStem.merge(stem, 1, Integer::sum)));
+    private NameSeries(Collection<String> labels) {
         for (String label : labels) {
-            List<String> stems = stems(label);
-            stemsByLabel.put(label, stems);
-            Set.copyOf(stems).forEach(stem -> sizes.merge(stem, 1, Integer::sum));
+            if (!isDigit(label.charAt(label.length() - 1))) {
+                unnumbered.add(label);
+                withoutSide(label).ifPresent(stem -> sidesByStem.merge(stem, 1, Integer::sum));
+            }
         }
     }
 
-    /// What the names of the machine's series have in common, in lower case; empty if it belongs to none.
-    String stem(String name) {
-        for (String stem : stemsByLabel.getOrDefault(HostName.label(name), List.of())) {
+    /// For each machine, what the names of its series have in common, in lower case; empty if it belongs to none.
+    static List<String> stems(List<String> names) {
+        List<String> labels = names.stream().map(HostName::label).toList();
+        Map<String, List<String>> stemsByLabel = HashMap.newHashMap(labels.size());
+        labels.forEach(label -> stemsByLabel.put(label, List.of()));
+        NameSeries series = new NameSeries(stemsByLabel.keySet());
+        stemsByLabel.replaceAll((label, unused) -> series.stems(label));
+        Map<String, Integer> sizes = new HashMap<>();
+        stemsByLabel.values().forEach(stems -> stems.forEach(stem -> sizes.merge(stem, 1, Integer::sum)));
+        return labels.stream()
+                .map(label -> firstShared(stemsByLabel.getOrDefault(label, List.of()), sizes))
+                .toList();
+    }
+
+    private static String firstShared(List<String> stems, Map<String, Integer> sizes) {
+        for (String stem : stems) {
             if (sizes.getOrDefault(stem, 0) > 1) {
                 return stem;
             }
         }
         return "";
     }
-
+    /// Distinct, and in order of preference.
     private List<String> stems(String label) {
-        List<String> stems = new ArrayList<>();
+        if (!unnumbered.contains(label)) {
+            String stem = withoutNumber(label);
+            return stem.isEmpty() ? List.of() : List.of(stem);
+        }
+        Set<String> stems = new LinkedHashSet<>();
         withoutSide(label).filter(stem -> sidesByStem.getOrDefault(stem, 0) > 1).ifPresent(stems::add);
         String withoutLast = label.substring(0, label.length() - 1);
-        boolean lettered = Character.isLetter(label.charAt(label.length() - 1))
-                && labels.contains(withoutLast + "a")
-                && labels.contains(withoutLast + "b");
-        if (lettered) {
+        if (Character.isLetter(label.charAt(label.length() - 1))
+                && unnumbered.contains(withoutLast + "a")
+                && unnumbered.contains(withoutLast + "b")) {
             stems.add(trimmed(withoutLast));
         }
-        // By hand, because this runs for every server.
+        stems.add(withoutNumber(label));
+        if (LONE_LETTER.matcher(label).matches()) {
+            stems.add(trimmed(withoutLast));
+        }
+        stems.remove("");
+        return List.copyOf(stems);
+    }
+
+    /// Empty if it has no number. By hand, because this runs for every server.
+    private static String withoutNumber(String label) {
         int end = label.length();
         while (end > 0 && !isDigit(label.charAt(end - 1))) {
             end--;
@@ -72,20 +96,14 @@ final class NameSeries {
         while (start > 0 && isDigit(label.charAt(start - 1))) {
             start--;
         }
-        if (start < end) {
-            stems.add(trimmed(trimmed(label.substring(0, start)) + "_" + trimmed(label.substring(end))));
+        String before = trimmed(label.substring(0, start));
+        if (start == end) {
+            return "";
         }
-        if (end < label.length() && LONE_LETTER.matcher(label).matches()) {
-            stems.add(trimmed(withoutLast));
-        }
-        stems.removeIf(String::isEmpty);
-        return stems;
+        return end == label.length() ? before : trimmed(before + "_" + trimmed(label.substring(end)));
     }
 
     private static Optional<String> withoutSide(String label) {
-        if (isDigit(label.charAt(label.length() - 1))) {
-            return Optional.empty();
-        }
         Matcher parts = LAST_WORD.matcher(label);
         boolean hasSide = parts.matches() && (SHORT_SIDES.contains(parts.group(2)) || PairSides.isSide(parts.group(2)));
         return hasSide ? Optional.of(trimmed(parts.group(1))) : Optional.empty();

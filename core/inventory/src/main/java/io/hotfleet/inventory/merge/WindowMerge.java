@@ -17,6 +17,7 @@ import io.hotfleet.inventory.document.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,8 @@ final class WindowMerge {
     private final DeclaredPolicy stated;
     private final Policy policy;
     private final Map<Window, Optional<Window>> resolved = new HashMap<>();
+    /// The rows of a file share their windows, so each instance is hashed only once.
+    private final IdentityHashMap<Window, Optional<Window>> byInstance = new IdentityHashMap<>();
     private final Set<Window> zoneless = new HashSet<>();
     private final List<String> inUtc = new ArrayList<>();
 
@@ -81,7 +84,8 @@ final class WindowMerge {
         if (window == null) {
             return null;
         }
-        Optional<Window> result = resolved.computeIfAbsent(window, this::resolve);
+        Optional<Window> result =
+                byInstance.computeIfAbsent(window, same -> resolved.computeIfAbsent(same, this::resolve));
         if (!zoneless.isEmpty() && zoneless.contains(window)) {
             inUtc.add(machine);
         }

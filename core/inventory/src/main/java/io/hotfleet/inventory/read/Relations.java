@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -43,6 +44,9 @@ public final class Relations {
     private final List<PlacementColumn> placements;
     private final Optional<DomainColumn> domains;
     private final boolean hasOrder;
+    private final int groups;
+    /// By the cell of a patch group, the slot of its last row, whose window the next row usually has too.
+    private final Map<String, GroupWindow> lastSlots = new HashMap<>();
 
     public Relations(Mapping mapping, InventoryFile inventory) {
         this.mapping = mapping;
@@ -53,6 +57,7 @@ public final class Relations {
         this.order = new RestartOrder(mapping, inventory, partners);
         this.placements = PlacementColumn.in(mapping);
         this.domains = DomainColumn.in(mapping);
+        this.groups = mapping.index(Other.RING);
         this.hasOrder = mapping.index(ColumnUse.ORDER) >= 0;
         Stream.concat(OF_PARTNERS.stream(), Stream.of(ColumnUse.ORDER, ColumnUse.NEEDS, ColumnUse.WITNESS))
                 .flatMap(use -> mapping.indexes(new Use(use)).stream())
@@ -73,9 +78,7 @@ public final class Relations {
 
     /// Returns the row's patch group and window.
     public GroupWindow row(String machine, Line line, @Nullable Window window) {
-        String group = line.cell(mapping.index(Other.RING)).toLowerCase(Locale.ROOT);
-        GroupWindow slot =
-                slots.computeIfAbsent(Arrays.asList(group, window), unused -> new GroupWindow(group, window));
+        GroupWindow slot = slot(line.cell(groups), window);
         for (DistinctCells column : columns.values()) {
             column.add(line, machine, slot);
         }
@@ -86,6 +89,16 @@ public final class Relations {
         domains.ifPresent(column -> column.row(machine, line, inventory.columns()));
         if (hasOrder) {
             order.row(machine, slot, line.cell(mapping.index(Other.CLUSTER)));
+        }
+        return slot;
+    }
+
+    private GroupWindow slot(String cell, @Nullable Window window) {
+        GroupWindow slot = lastSlots.get(cell);
+        if (slot == null || !Objects.equals(slot.window, window)) {
+            String group = cell.toLowerCase(Locale.ROOT);
+            slot = slots.computeIfAbsent(Arrays.asList(group, window), unused -> new GroupWindow(group, window));
+            lastSlots.put(cell, slot);
         }
         return slot;
     }

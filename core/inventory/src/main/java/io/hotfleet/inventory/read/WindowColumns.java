@@ -18,6 +18,7 @@ import io.hotfleet.inventory.mapping.Mapping;
 import io.hotfleet.inventory.mapping.Notation;
 import io.hotfleet.inventory.merge.InventoryFile;
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class WindowColumns {
     private final Mapping mapping;
     private final InventoryFile inventory;
     private final List<Other> parts;
+    private final int[] indexes;
 
     private final Map<List<String>, Reading> known = new HashMap<>();
     private final DiagnosticGroups warnings = new DiagnosticGroups();
@@ -63,12 +65,15 @@ public final class WindowColumns {
         this.parts = Stream.of(Other.values())
                 .filter(part -> (part == Other.WINDOW || part.isPartOfWindow()) && mapping.index(part) >= 0)
                 .toList();
+        this.indexes = parts.stream().mapToInt(mapping::index).toArray();
     }
 
     /// @throws FleetInvalid only in a strict reading, because a check does not need the window
     public Reading read(String machine, Line line) {
         Reading reading = parts.isEmpty() ? NONE : remembered(line);
-        if (reading.equals(NONE) && inventory.selection().isOfSetup()) {
+        if (reading.window() == null
+                && reading.warning() == null
+                && inventory.selection().isOfSetup()) {
             reading = new Reading(windowIn(line.cell(mapping.index(Other.RING))).orElse(null), null, false);
         }
         if (reading.warning() != null) {
@@ -99,7 +104,10 @@ public final class WindowColumns {
     }
 
     private Reading remembered(Line line) {
-        List<String> cells = parts.stream().map(mapping::index).map(line::cell).toList();
+        List<String> cells = new ArrayList<>(indexes.length);
+        for (int index : indexes) {
+            cells.add(line.cell(index));
+        }
         Reading reading = known.get(cells);
         if (reading == null) {
             try {

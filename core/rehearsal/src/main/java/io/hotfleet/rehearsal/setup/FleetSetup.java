@@ -522,8 +522,9 @@ public record FleetSetup(
 
     /// Those of the domains that have all their controllers in the pilot rings.
     private static List<String> untestedControllers(Fleet result, FleetRings ringOf) {
+        int lastPilotRing = result.policy().lastPilotRing();
         Set<String> pilots = IntStream.range(0, result.machines().size())
-                .filter(i -> ringOf.stated(i) <= result.policy().lastPilotRing())
+                .filter(i -> ringOf.stated(i) <= lastPilotRing)
                 .mapToObj(i -> result.machines().get(i).name())
                 .collect(Collectors.toSet());
         return result.controllerDomains().all().stream()
@@ -596,9 +597,11 @@ public record FleetSetup(
                                 .map(MaintenanceWindow::spelled),
                         fleet.machines().stream()
                                 .filter(machine -> machine.window() != null)
-                                .map(machine -> zoneless.contains(machine.name())
-                                        ? spelled(machine.window()).replace(" UTC", "")
-                                        : spelled(machine.window())))
+                                .map(machine -> Map.entry(machine.window(), zoneless.contains(machine.name())))
+                                .distinct()
+                                .map(own -> own.getValue()
+                                        ? spelled(own.getKey()).replace(" UTC", "")
+                                        : spelled(own.getKey())))
                 .distinct()
                 .limit(WINDOWS_MAX)
                 .toList();
