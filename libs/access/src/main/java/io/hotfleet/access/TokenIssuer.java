@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import org.jose4j.http.Get;
 import org.jose4j.json.JsonUtil;
 import org.jose4j.jwk.JsonWebKeySet;
-import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
 import org.jose4j.keys.resolvers.VerificationKeyResolver;
 import org.jose4j.lang.JoseException;
 
@@ -31,6 +30,9 @@ public record TokenIssuer(
 
     /// Beside the keys of our own set.
     public static final String REVOKED = "revoked";
+
+    /// In a key of our own set: the ids of the only tokens that it verifies.
+    public static final String ONLY_FOR = "onlyFor";
 
     /// The `iss` of the tokens that onboarding gives to machines.
     static final String ONBOARDING = "hotfleet-onboarding";
@@ -55,7 +57,7 @@ public record TokenIssuer(
                     SigningKey.ISSUER,
                     AUDIENCE,
                     new ClaimMapping.AsClaimed("", ROLES, FLEETS),
-                    new JwksVerificationKeyResolver(new JsonWebKeySet(publicKeys).getJsonWebKeys()),
+                    new OwnKeys(new JsonWebKeySet(publicKeys).getJsonWebKeys()),
                     ((Collection<?>) revoked).stream().map(String::valueOf).collect(Collectors.toSet()));
         } catch (JoseException e) {
             throw new IllegalArgumentException("The keys are not a valid JWK set: " + e.getMessage(), e);

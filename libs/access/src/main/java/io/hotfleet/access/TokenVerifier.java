@@ -109,6 +109,9 @@ public final class TokenVerifier {
             if (e.getCause() instanceof TokenUndecided undecided) {
                 throw undecided;
             }
+            if (e.getCause() instanceof TokenRefused refused) {
+                throw refused;
+            }
             if (e.getCause() != null && e.getCause().getCause() instanceof IOException) {
                 throw new TokenUndecided("The keys of the token's issuer could not be fetched; try again.");
             }

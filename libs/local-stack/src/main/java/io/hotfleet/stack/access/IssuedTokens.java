@@ -72,6 +72,18 @@ public record IssuedTokens(KeyStore store) {
         store.log("revoked the token " + id);
     }
 
+    /// Ends every token that is not listed, and signs with a new key from now on. No service may be running, because
+    /// it would not know that key yet.
+    public void endUnlisted() {
+        store.change(files -> {
+            PublicKeys closed = PublicKeys.of(files).with(key(files)).onlyFor(inForce(files));
+            files.put(KeyFile.PUBLIC, closed.text(List.of()));
+            files.put(KeyFile.SIGNING, SigningKey.generate().secret());
+            return published(files);
+        });
+        store.log("replaced the signing key; the earlier keys verify only the listed tokens");
+    }
+
     private void change(UnaryOperator<List<IssuedToken>> change) {
         store.change(files -> published(files, change.apply(inForce(files))));
     }

@@ -3,6 +3,7 @@ package io.hotfleet.stack.access;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.access.SigningKey;
 import io.hotfleet.access.TokenIssuer;
@@ -25,6 +26,20 @@ record PublicKeys(Map<String, JsonNode> byId) {
         Map<String, JsonNode> more = new TreeMap<>(byId);
         more.putAll(read(key.publicKeys()));
         return new PublicKeys(more);
+    }
+
+    /// Each key then verifies only those of these tokens that it may have signed.
+    PublicKeys onlyFor(List<IssuedToken> tokens) {
+        Map<String, JsonNode> closed = new TreeMap<>();
+        byId.forEach((id, key) -> {
+            ObjectNode copy = key.deepCopy();
+            ArrayNode listed = copy.putArray(TokenIssuer.ONLY_FOR);
+            tokens.stream()
+                    .filter(token -> token.key() == null || token.key().equals(id))
+                    .forEach(token -> listed.add(token.id()));
+            closed.put(id, copy);
+        });
+        return new PublicKeys(closed);
     }
 
     /// @param revoked ids of tokens

@@ -19,7 +19,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +64,7 @@ public record Restore(Home home) {
                 progress.accept("saved the replaced data to " + new Backup(home).saveStopped("before-restore"));
             }
             Optional<Path> key = ServerSettings.read(home).path(ServerSetting.BACKUP_KEY);
-            List<String> changed = changedSettings(files);
+            List<String> reverted = new RevertedSettings(home, files).warnings();
             Revocations revocations = new Revocations(home);
             boolean keepsRevocations = revocations.keepIn(files);
             directory.replaceWith(database, () -> install(files, version));
@@ -76,25 +75,11 @@ public record Restore(Home home) {
             key.ifPresent(file -> ServerSettings.read(home)
                     .with(Map.of(ServerSetting.BACKUP_KEY, file.toString()))
                     .save(home));
-            changed.forEach(name ->
-                    progress.accept("warning: %s is now as it was at the time of the backup; repeat your later changes"
-                            .formatted(name)));
+            reverted.forEach(progress);
         } finally {
             Folders.delete(files);
             Folders.delete(database);
         }
-    }
-
-    private List<String> changedSettings(Path restored) throws IOException {
-        List<String> changed = new ArrayList<>();
-        for (String name : List.of("server.json", "settings.properties")) {
-            Path now = home.folder().resolve(name);
-            Path then = restored.resolve(name);
-            if (Files.exists(now) && (!Files.exists(then) || Files.mismatch(now, then) >= 0)) {
-                changed.add(name);
-            }
-        }
-        return changed;
     }
 
     private static DataVersion unpack(Path file, InputStream in, Path files, Path database) throws IOException {

@@ -47,7 +47,7 @@ record Revocations(Home home) {
         for (IssuedToken token : valid) {
             progress.accept("  %s  %s (%s)".formatted(token.id(), token.name(), String.join(", ", token.roles())));
         }
-        progress.accept("warning: tokens that the backup's key signed later are valid too, but cannot be listed;"
-                + " to end all existing tokens, run: hotfleet token --rotate-key --retire-keys");
+        progress.accept("warning: any other token of hotfleet token is refused; give a new one to each script, gateway"
+                + " or agent that got its token after the backup");
     }
 }

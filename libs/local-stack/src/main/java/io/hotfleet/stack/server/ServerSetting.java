@@ -25,7 +25,7 @@ public enum ServerSetting {
     private static final Duration INTERVAL_MIN = Duration.ofMinutes(15);
 
     /// The option's name without its dashes.
-    String key() {
+    public String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

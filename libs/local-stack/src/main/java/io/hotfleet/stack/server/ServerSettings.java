@@ -95,7 +95,7 @@ public record ServerSettings(Map<ServerSetting, String> values) {
         return get(setting).filter(value -> !value.equals(OFF)).map(ServerSetting::interval);
     }
 
-    Optional<String> get(ServerSetting setting) {
+    public Optional<String> get(ServerSetting setting) {
         return Optional.ofNullable(values.get(setting));
     }
 

@@ -4,6 +4,7 @@ import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Version;
 import io.hotfleet.stack.access.StackKey;
+import io.hotfleet.stack.backup.RestoredTokens;
 import io.hotfleet.stack.process.Activity;
 import io.hotfleet.stack.process.PortPlan;
 import io.hotfleet.stack.process.PrivateFile;
@@ -59,6 +60,7 @@ public final class Supervisor {
         Files.createDirectories(records);
         Watchdog.watch(records);
         new StackKey(home).prepare();
+        new RestoredTokens(home).endUnlisted();
         Problems.log("started version %s as process %d".formatted(Version.number(), self.pid()));
         EventLog events = new EventLog();
         Members members = new Members(home, ports, records, events);

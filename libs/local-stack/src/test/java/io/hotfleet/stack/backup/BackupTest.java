@@ -100,14 +100,19 @@ class BackupTest {
         Home home = home();
         Path key = folder.resolve("key.asc");
         ServerSettings.NONE
-                .with(Map.of(ServerSetting.BACKUP_KEY, key.toString()))
+                .with(Map.of(ServerSetting.BACKUP_KEY, key.toString(), ServerSetting.BACKUP_EVERY, "6h"))
                 .save(home);
         Files.writeString(home.folder().resolve("settings.properties"), "hotfleet.history.keep=400d");
 
         new Restore(home).from(BackupSource.of(backup), false, messages::add);
 
         assertThat(ServerSettings.read(home).path(ServerSetting.BACKUP_KEY)).contains(key);
-        assertThat(messages).anyMatch(message -> message.startsWith("warning: settings.properties is now as it was"));
+        assertThat(messages)
+                .filteredOn(message -> message.contains(" is now "))
+                .containsExactly(
+                        "warning: the option --backup-every of hotfleet up is now not set, as in the backup; it was 6h",
+                        "warning: settings.properties is now as it was at the time of the backup; repeat your later"
+                                + " changes of hotfleet.history.keep");
     }
 
     @Test

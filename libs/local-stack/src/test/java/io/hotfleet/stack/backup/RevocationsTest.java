@@ -58,7 +58,7 @@ class RevocationsTest {
         new Revocations(backup).listValidTokens(messages::add);
 
         assertThat(messages).hasSize(3).contains("  " + id + "  anna (admin)");
-        assertThat(messages.getLast()).contains("signed later", "--rotate-key --retire-keys");
+        assertThat(messages.getLast()).contains("any other token", "is refused", "after the backup");
     }
 
     private static IssuedTokens tokens(Home of) {
