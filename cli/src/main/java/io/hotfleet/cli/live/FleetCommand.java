@@ -127,10 +127,7 @@ public final class FleetCommand {
             }
             String query = trustBackup ? "?trustBackup=true" : "";
             return print(fleet.patch().post(fleet.path("/resume") + query, null), () -> {
-                Terminal.line(
-                        "Fleet %s is active. Its rollouts continue within a minute; follow them with 'hotfleet rollout status %s --watch'."
-                                .formatted(fleet.name(), fleet.name()));
-                FleetText.missingSinceRestore(fleet.view());
+                FleetText.resumed(fleet.view());
             });
         }
     }

@@ -114,6 +114,18 @@ final class FleetText {
         return Remedy.named(remedy).filter(Remedy::isByHand).isPresent() ? "manual work" : "no";
     }
 
+    static void resumed(FleetView fleet) {
+        if (fleet.missingSinceRestore() == null) {
+            Terminal.line(
+                    "Fleet %s is active. Its rollouts continue within a minute; follow them with 'hotfleet rollout status %s --watch'."
+                            .formatted(fleet.fleet(), fleet.fleet()));
+        } else {
+            Terminal.line("Fleet %s is active, but machines that have not reported since the restore still wait, and so do their clusters."
+                    .formatted(fleet.fleet()));
+            missingSinceRestore(fleet);
+        }
+    }
+
     /// Prints nothing unless machines have yet to report after a restore.
     static void missingSinceRestore(FleetView fleet) {
         MissingMachines missing = fleet.missingSinceRestore();
