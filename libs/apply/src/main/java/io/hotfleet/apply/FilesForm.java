@@ -1,5 +1,6 @@
 package io.hotfleet.apply;
 
+import io.hotfleet.rest.Previewable;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jboss.resteasy.reactive.RestForm;
@@ -7,7 +8,7 @@ import org.jboss.resteasy.reactive.multipart.FileUpload;
 import org.jspecify.annotations.Nullable;
 
 /// The request of `apply` for real machines as `multipart/form-data`.
-public class FilesForm {
+public class FilesForm implements Previewable {
     /// Fleet files; later ones take precedence.
     @RestForm
     public @Nullable List<FileUpload> files;
@@ -58,4 +59,9 @@ public class FilesForm {
 
     @RestForm
     public @Nullable String fingerprint;
+
+    @Override
+    public boolean previewsOnly() {
+        return ApplyRequest.flag("dryRun", dryRun);
+    }
 }

@@ -6,6 +6,7 @@ import io.hotfleet.apply.FleetFiles;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.HotpatchModel;
 import io.hotfleet.rehearsal.RehearsalParameters;
+import io.hotfleet.rest.Previewable;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.fleet.Spelling;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
@@ -19,7 +20,7 @@ import org.jboss.resteasy.reactive.multipart.FileUpload;
 import org.jspecify.annotations.Nullable;
 
 /// The request of `apply` as `multipart/form-data`.
-public final class ApplyForm {
+public final class ApplyForm implements Previewable {
     // Generated clients take these fields in this order, so they cannot be inherited from FilesForm.
     @RestForm
     public @Nullable List<FileUpload> files;
@@ -134,6 +135,11 @@ public final class ApplyForm {
                 ? ApplyRequest.of(options(), FleetFiles.sources(files, columns), null, simulation)
                 : ApplyRequest.of(
                         options(), rehearsed.sources(), rehearsed.terms().seed(), simulation);
+    }
+
+    @Override
+    public boolean previewsOnly() {
+        return ApplyRequest.flag("dryRun", dryRun);
     }
 
     private FilesForm options() {

@@ -11,6 +11,7 @@ import io.hotfleet.publication.Publication;
 import io.hotfleet.publication.PublicationImport;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.JsonBody;
+import io.hotfleet.rest.Previewable;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -54,7 +55,12 @@ class OnlineImportResource {
     }
 
     @JsonBody
-    record ImportConfirmation(@Nullable String digest) {}
+    record ImportConfirmation(@Nullable String digest) implements Previewable {
+        @Override
+        public boolean previewsOnly() {
+            return digest == null;
+        }
+    }
 
     @POST
     @Audited("release")

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.postgres.EntityTransaction;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.postgres.audit.AuditTrail.Recording;
+import io.hotfleet.rest.Previewable;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.unchecked.Unchecked;
 import io.vertx.core.Future;
@@ -14,6 +15,7 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Records what [Audited] endpoints do, on event loops and on threads that may wait.
 @Audited("")
@@ -32,6 +34,10 @@ class AuditedCalls {
 
     @AroundInvoke
     Object call(InvocationContext endpoint) throws Exception {
+        if (Stream.of(endpoint.getParameters())
+                .anyMatch(parameter -> parameter instanceof Previewable request && request.previewsOnly())) {
+            return endpoint.proceed();
+        }
         String kind = endpoint.getInterceptorBinding(Audited.class).value();
         Recording recording = trail.recording(AuditTarget.of(kind, endpoint));
         if (endpoint.getMethod().getReturnType() == Uni.class) {
