@@ -72,10 +72,10 @@ record OpenMonth(
         List<MonthlyRecord> records = new FleetRecords(in.sql(), in.fleet()).of(period.month(), from, end);
         List<MonthlyRecord> approvals =
                 records.stream().filter(OpenMonth::isApprovalOrTicket).toList();
-        // A flapping alert must not push people's decisions out of the list.
+        // Neither a flapping alert nor a request for many machines may push other decisions out of the list.
         List<MonthlyRecord> exceptions = records.stream()
                 .filter(one -> !isApprovalOrTicket(one))
-                .sorted(Comparator.comparing(one -> one.by() == null && one.kind() == MonthlyRecordKind.HOLD))
+                .sorted(Comparator.comparing(OpenMonth::isAutomaticHold).thenComparing(OpenMonth::isRequest))
                 .limit(EXCEPTIONS_MAX)
                 .toList();
         MonthAssessor assessor = new MonthAssessor(
@@ -116,6 +116,17 @@ record OpenMonth(
                 TableFindings.of(plan.definition().policy().tables()).leftOut().stream()
                         .filter(name -> in.known().topology().find(name).isEmpty())
                         .toList());
+    }
+
+    private static boolean isAutomaticHold(MonthlyRecord one) {
+        return one.by() == null && one.kind() == MonthlyRecordKind.HOLD;
+    }
+
+    private static boolean isRequest(MonthlyRecord one) {
+        return switch (one.kind()) {
+            case UPDATE_REQUESTED, RESTART_REQUESTED, UNDO_REQUESTED -> true;
+            default -> false;
+        };
     }
 
     private static boolean isApprovalOrTicket(MonthlyRecord one) {

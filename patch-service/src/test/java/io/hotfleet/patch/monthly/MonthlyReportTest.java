@@ -230,6 +230,36 @@ class MonthlyReportTest extends LiveTest {
     }
 
     @Test
+    void aRequestIsAnExceptionOfEachOfItsMachinesUntilItEnds() {
+        inJanuary("{}").machines(null, List.of("a", "b"));
+        Api.put(fleet.path("/holds/h"), Map.of("reason", "audit")).ok();
+        settle(Duration.ZERO);
+        Api.put(fleet.path("/requests/u"), Map.of("action", "UPDATE", "targets", List.of("a"), "reason", "exploited"))
+                .ok();
+        Api.put(fleet.path("/requests/r"), Map.of("action", "RESTART", "targets", List.of("b")))
+                .ok();
+        settle(Duration.ofHours(1));
+        Api.post(fleet.path("/requests/r/cancel"), "").ok();
+        settle(Duration.ZERO);
+        assertThat(requests()).containsExactly("UPDATE_REQUESTED a exploited open", "RESTART_REQUESTED b null PT1H");
+
+        settle(DAY);
+        assertThat(requests()).containsExactly("UPDATE_REQUESTED a exploited PT4H", "RESTART_REQUESTED b null PT1H");
+        assertThat(january().machines().getFirst().exceptions()).hasSize(2);
+    }
+
+    private Stream<String> requests() {
+        return january().exceptions().stream()
+                .skip(1)
+                .map(one -> "%s %s %s %s"
+                        .formatted(
+                                one.kind(),
+                                one.machine(),
+                                one.text(),
+                                one.ended() == null ? "open" : Duration.between(one.since(), one.ended())));
+    }
+
+    @Test
     void resumingAHeldRolloutIsOneExceptionWithItsCause() {
         inJanuary("{'rings': [{'machines': ['a'], 'soakMinutes': 120}, {'sharePercent': 100}]}")
                 .machines(null, List.of("a", "b", "c", "d"))

@@ -159,7 +159,7 @@ public final class MonthAssessor {
                                 .anyMatch(gap -> gap.update().name().equals(exception.subject()));
             case SKIP, ACCEPTED, ROLLOUT_EXPEDITED, ROLLOUT_PAUSED, ROLLOUT_STOPPED, ROLLOUT_ABORTED, ROLLOUT_UNDONE ->
                 exception.concerns(log.product());
-            case APPROVAL, TICKET -> false;
+            case APPROVAL, TICKET, UPDATE_REQUESTED, RESTART_REQUESTED, UNDO_REQUESTED -> false;
         };
     }
 

@@ -201,7 +201,10 @@ public record MonthlyReport(
         ROLLOUT_PAUSED,
         ROLLOUT_STOPPED,
         ROLLOUT_ABORTED,
-        ROLLOUT_UNDONE
+        ROLLOUT_UNDONE,
+        UPDATE_REQUESTED,
+        RESTART_REQUESTED,
+        UNDO_REQUESTED
     }
 
     /// @param exploited whether CISA lists it; null if that catalogue had not been imported

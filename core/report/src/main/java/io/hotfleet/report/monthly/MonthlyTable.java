@@ -358,6 +358,9 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
             case ROLLOUT_STOPPED -> tr("Rollout stopped");
             case ROLLOUT_ABORTED -> tr("Rollout aborted");
             case ROLLOUT_UNDONE -> tr("Rollout undone");
+            case UPDATE_REQUESTED -> tr("Immediate update requested");
+            case RESTART_REQUESTED -> tr("Immediate restart requested");
+            case UNDO_REQUESTED -> tr("Immediate undo requested");
         };
     }
 

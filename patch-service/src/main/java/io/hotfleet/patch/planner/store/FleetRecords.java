@@ -3,6 +3,7 @@ package io.hotfleet.patch.planner.store;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.rollout.MachineRequest;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
@@ -14,6 +15,7 @@ import java.time.YearMonth;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,8 @@ public record FleetRecords(Transaction transaction, int fleet) {
     private static final String OF_MONTH = """
             select kind, subject, scope[1], scope[2], scope[3], scope[4], actor,
               case kind when 'TICKET' then coalesce(note, part) else note end, began, until,
-              case when ended < $4 and (kind <> 'HOLD' or part = '' or ended <= fleet_minute($1)) then ended end,
+              case when ended < $4 and (kind not in ('HOLD', 'UPDATE_REQUESTED', 'RESTART_REQUESTED', 'UNDO_REQUESTED')
+                or part = '' or ended <= fleet_minute($1)) then ended end,
               scope[5], scope[6]
             from fleet_record where fleet = $1 and began < $4 and (kind <> 'HOLD' or part = '' or began <= fleet_minute($1)) and case
               when kind in ('APPROVAL', 'TICKET', 'SKIP', 'ACCEPTED', 'ROLLOUT_ABORTED', 'ROLLOUT_UNDONE')
@@ -62,6 +65,18 @@ public record FleetRecords(Transaction transaction, int fleet) {
               greatest($6::integer, fleet_minute($1)), $7
             where $7 > fleet_minute($1) and not exists (
               select from fleet_record where fleet = $1 and kind = 'HOLD' and part = $3::text and ended = $7)""";
+
+    /// Each machine of a request has a record, which ends when the request expires unless it is ended earlier.
+    private static final String ADD_REQUEST = """
+            insert into fleet_record (fleet, kind, subject, part, scope, actor, note, until, began, ended)
+            select $1, $2, $3, $4::text || ' ' || name, array[null, null, null, name], $6, $7,
+              to_timestamp($9::integer * 60.0), $8, $9
+            from unnest($5::text[]) name""";
+
+    private static final String END_REQUEST = """
+            update fleet_record set ended = greatest(began, least(ended, fleet_minute($1)))
+            where fleet = $1 and kind in ('UPDATE_REQUESTED', 'RESTART_REQUESTED', 'UNDO_REQUESTED')
+              and part in (select $2::text || ' ' || name from unnest($3::text[]) name)""";
 
     /// @param from the month's first minute, and `to` the first after it
     public List<MonthlyRecord> of(YearMonth month, int from, int to) {
@@ -113,6 +128,34 @@ public record FleetRecords(Transaction transaction, int fleet) {
     /// Records which of these machines the rollout now skips.
     public void skips(RolloutId rollout, List<Integer> machines, Remark remark) {
         transaction.write(SKIPS, fleet, rollout.value(), machines.toArray(Integer[]::new), remark.by(), remark.note());
+    }
+
+    /// Records the machines that have something to do for a new request.
+    void requested(MachineRequest request) {
+        MonthlyRecordKind kind =
+                switch (request.scope().action()) {
+                    case UPDATE -> MonthlyRecordKind.UPDATE_REQUESTED;
+                    case RESTART -> MonthlyRecordKind.RESTART_REQUESTED;
+                    case UNDO -> MonthlyRecordKind.UNDO_REQUESTED;
+                };
+        transaction.write(
+                ADD_REQUEST,
+                fleet,
+                kind.name(),
+                Objects.requireNonNullElse(request.scope().rollout(), ""),
+                request.id(),
+                request.parts().stream()
+                        .filter(part -> part.state().isOpen())
+                        .map(MachineRequest.Part::machine)
+                        .toArray(String[]::new),
+                Objects.requireNonNullElse(request.remark().by(), ""),
+                request.remark().note(),
+                (int) request.created(),
+                (int) request.expires());
+    }
+
+    void requestEnded(String request, String[] machines) {
+        transaction.write(END_REQUEST, fleet, request, machines);
     }
 
     /// @param number what people call the ticket, if that is not its id

@@ -119,6 +119,7 @@ public record RequestTables(Transaction transaction, int fleet) implements Reque
                 parts.of(Part::machine, String[]::new),
                 parts.of(part -> NodeCodec.text(part.steps()), String[]::new),
                 parts.of(part -> part.state().name(), String[]::new));
+        new FleetRecords(transaction, fleet).requested(request);
     }
 
     @Override
@@ -130,12 +131,12 @@ public record RequestTables(Transaction transaction, int fleet) implements Reque
     public void end(List<RequestStore.Ending> endings) {
         endings.stream()
                 .collect(Collectors.groupingBy(one -> Map.entry(one.request(), one.state())))
-                .forEach((key, same) -> transaction.write(
-                        END,
-                        fleet,
-                        key.getKey(),
-                        key.getValue().name(),
-                        same.stream().map(RequestStore.Ending::machine).toArray(String[]::new)));
+                .forEach((key, same) -> {
+                    String[] machines =
+                            same.stream().map(RequestStore.Ending::machine).toArray(String[]::new);
+                    transaction.write(END, fleet, key.getKey(), key.getValue().name(), machines);
+                    new FleetRecords(transaction, fleet).requestEnded(key.getKey(), machines);
+                });
     }
 
     /// The first minute after this one in which an open request expires; empty if there is none.
