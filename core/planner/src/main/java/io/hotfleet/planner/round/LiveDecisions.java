@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
@@ -203,6 +204,11 @@ final class LiveDecisions {
             if (unit.state().due() <= minute
                     && !liveness.postpones(unit.unit())
                     && !unreviewed.contains(unit.unit().number())) {
+                OptionalLong pauseEnd = new DeferralPause(planner, patience, minute).end(unit);
+                if (pauseEnd.isPresent()) {
+                    units.put(unit.due(pauseEnd.getAsLong()));
+                    continue;
+                }
                 UnitSnapshot now = unit.state().open() == null ? decide(planner, budget, unit) : await(planner, unit);
                 long review = MachineReview.next(
                         in, rollouts, now, holds.get(now.unit().number()));

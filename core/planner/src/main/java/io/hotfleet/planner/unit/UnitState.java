@@ -46,8 +46,16 @@ public record UnitState(int unit, long at, long due, long restedFrom, int deferr
     /// It could not begin what it was told, and waits longer each time before it is told again.
     public UnitState deferred(long minute, long pause) {
         long now = Math.max(at, minute);
-        long again = now + (pause << Math.min(deferrals, DOUBLED_MAX));
-        return new UnitState(unit, now, again, restedFrom, deferrals + 1, null);
+        return new UnitState(unit, now, now + doubled(pause, deferrals), restedFrom, deferrals + 1, null);
+    }
+
+    /// The end of the pause that [#deferred] began, for as long as the unit has not lived on.
+    public long pauseEnd(long pause) {
+        return at + doubled(pause, deferrals - 1);
+    }
+
+    private static long doubled(long pause, int times) {
+        return pause << Math.min(times, DOUBLED_MAX);
     }
 
     public UnitState withdrawn(long minute) {
