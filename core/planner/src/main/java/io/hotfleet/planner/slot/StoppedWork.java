@@ -13,15 +13,14 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/// What becomes of the open commands of a fleet or rollout that has been stopped. Stores nothing, and reads no unit
-/// while nothing is paused, halted or held.
+/// What becomes of the open commands of a fleet or rollout that has been stopped. Stores nothing.
 @NullMarked
 public record StoppedWork(LiveContext in) {
 
     /// The ids of those of the commands that an agent would have to return before its installer. This is for simulated
     /// agents, which take no slots.
     public List<Long> withdrawn(List<Command> commands) {
-        if (commands.isEmpty() || !hasStop(in.state().rollouts().all().get())) {
+        if (commands.isEmpty()) {
             return List.of();
         }
         SlotRules rules = rules(commands);
@@ -37,7 +36,7 @@ public record StoppedWork(LiveContext in) {
     ///
     /// @param commanded the numbers of the units that have an open command
     public List<String> finishing(Rollout rollout, Supplier<List<Integer>> commanded) {
-        if (!hasStop(List.of(rollout))) {
+        if (!hasStop(rollout)) {
             return List.of();
         }
         List<Command> installations = in.load(commanded.get()).values().stream()
@@ -69,9 +68,9 @@ public record StoppedWork(LiveContext in) {
                 && !rules.halts(who, RestartSlot.AGENT, now());
     }
 
-    private boolean hasStop(List<Rollout> rollouts) {
+    private boolean hasStop(Rollout rollout) {
         // No unit has the number 0, so this reads only what concerns the whole fleet.
-        return in.entries(rollouts).stream().anyMatch(StoppedWork::isStopped)
+        return isStopped(rollout.gate(in.policy()))
                 || !in.state().restraints().restraints(List.of(0)).get().holds().isEmpty();
     }
 

@@ -84,6 +84,9 @@ class StopMeansStopTest extends HostStory {
         finish(first);
         settle();
 
+        Command open = command(second);
+        assertThat(new StoppedWork(fleet.context()).withdrawn(List.of(open))).isEmpty();
+
         switch (stop) {
             case PAUSE -> steer(JANUARY).pause();
             case ABORT -> steer(JANUARY).abort();
@@ -101,6 +104,9 @@ class StopMeansStopTest extends HostStory {
         for (AgentStep step : List.of(DOWNLOAD, PREPARE, APPLY)) {
             assertThat(step(second, step)).isEqualTo(WITHDRAWN + stop.code);
         }
+        assertThat(new StoppedWork(fleet.context()).withdrawn(List.of(open)))
+                .as("for a simulated agent")
+                .containsExactly(open.id());
         assertThat(finishing(JANUARY)).doesNotContain(second);
         assertThat(step(second, FINISH)).isEqualTo(stop.afterInstallation);
         assertThat(slot(third, "agent")).as("an agent that states no step").isEqualTo(stop.afterInstallation);
