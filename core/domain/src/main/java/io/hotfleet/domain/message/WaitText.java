@@ -259,6 +259,9 @@ public enum WaitText implements MessageCode {
     OTHER_UPDATE_OWED(
             "earlier machines in ring {0} do not have {1} yet", "früheren Computern in Ring {0} fehlt {1} noch"),
     OTHER_ROLLOUT("{0} depends on an update of another rollout", "{0} benötigt ein Update aus einem anderen Rollout"),
+    OTHER_ROLLOUT_FIRST(
+            "{0} first waits for the update of another rollout: {1}",
+            "{0} wartet zuerst auf das Update eines anderen Rollouts: {1}"),
     BUILD_NUMBER_MISSING(
             "{0}; {1} has no build number, so {2} must be installed first. If it contains that update, import it again with its build number and --replace",
             "{0}; {1} hat keine Buildnummer, daher muss zuerst {2} installiert werden. Enthält es dieses Update, importieren Sie es erneut mit seiner Buildnummer und --replace"),

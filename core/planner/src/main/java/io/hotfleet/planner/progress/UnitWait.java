@@ -1,13 +1,14 @@
 package io.hotfleet.planner.progress;
 
 import io.hotfleet.domain.fleet.FreezeCalendar;
+import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.OtherLedger;
-import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
@@ -56,14 +57,40 @@ final class UnitWait {
         if (progress.rollout().state().undoes()) {
             return removalsWhenBack().orElse(shared);
         }
-        Offer offer = progress.offer();
-        if (offer == null || shared.code() != WaitCode.APPROVAL) {
-            return shared;
+        Optional<Obstacle> approval = Optional.ofNullable(progress.offer())
+                .filter(offer -> shared.code() == WaitCode.APPROVAL)
+                .flatMap(offer -> facts.restraints().missingApproval(offer, reader.in().policy()))
+                .map(own -> new Obstacle(WaitCode.APPROVAL, own));
+        if (approval.isPresent() || !isOfAnotherRollout(shared)) {
+            return approval.orElse(shared);
         }
-        return facts.restraints()
-                .missingApproval(offer, reader.in().policy())
-                .map(own -> new Obstacle(WaitCode.APPROVAL, own))
-                .orElse(shared);
+        // The other reasons name their rollout. A suspicion names only its source, and would offer a useless resume.
+        Obstacle other = shared.code() == WaitCode.SUSPECTED_UPDATE
+                ? new Obstacle(WaitCode.OTHER_ROLLOUT, WaitText.OTHER_ROLLOUT_FIRST.of(unit.name(), shared.message()))
+                : shared;
+        return pendingAreDown().orElse(other);
+    }
+
+    private boolean isOfAnotherRollout(Obstacle shared) {
+        Rollout own = progress.rollout();
+        return switch (shared.code()) {
+            case APPROVAL -> RolloutReason.isOtherApproval(shared.message(), own.key().id().value());
+            case SUSPECTED_UPDATE -> own.clearance().suspicion() == null;
+            case ROLLOUT_HALTED, ROLLOUT_HELD ->
+                !shared.message().arguments().contains(own.key().id().value());
+            default -> false;
+        };
+    }
+
+    /// Empty unless all the machines that lack the rollout's update are down.
+    private Optional<Obstacle> pendingAreDown() {
+        List<Member> pending = progress.members().stream()
+                .filter(member -> progress.stage(member) == UnitProgress.Stage.PENDING)
+                .toList();
+        return pending.stream()
+                .findFirst()
+                .filter(unused -> pending.stream().allMatch(this::isDown))
+                .map(first -> new Obstacle(WaitCode.NODE_DOWN, WaitText.MACHINE_DOWN.of(first.name())));
     }
 
     /// Empty unless all the machines that have the undone update are down, and none of them has a command.

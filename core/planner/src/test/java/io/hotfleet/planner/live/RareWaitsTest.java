@@ -282,7 +282,7 @@ class RareWaitsTest extends FleetStory {
         fleet.approve(new RolloutId(FEBRUARY));
         work();
 
-        assertThat(rollout(FEBRUARY).waiting().reason()).isEqualTo(OLDER_FEBRUARY + " waits for its approval");
+        assertThat(rollout(FEBRUARY).waiting().reason()).isEqualTo("c-3 is down");
         assertThat(decisions(FEBRUARY)).isEmpty();
         assertThat(decisions(OLDER_FEBRUARY)).containsExactly(ActionKind.APPROVE);
     }
@@ -362,6 +362,21 @@ class RareWaitsTest extends FleetStory {
                 .filter(action -> action.kind() == kind)
                 .map(action -> action.names().get("rollout"))
                 .toList();
+    }
+
+    @Test
+    void aRolloutNamesItsMachineThatIsDownInsteadOfAnotherRolloutsPause() {
+        create();
+        cluster("c", 3);
+        older("old-1", "c");
+        settle();
+        steer(OLDER_FEBRUARY).pause();
+        switchOff("c-3");
+        work();
+
+        assertThat(updates()).startsWith(HOTPATCH, HOTPATCH);
+        assertThat(status(FEBRUARY)).isEqualTo("HELD NODE_DOWN");
+        assertThat(rollout(FEBRUARY).waiting().reason()).contains("c-3").doesNotContain(OLDER_FEBRUARY);
     }
 
     private List<ActionKind> decisions(String id) {
