@@ -279,6 +279,13 @@ public enum ProblemText implements MessageCode {
             "No further machine gets the update during the pause.",
             "Während der Pause erhält kein weiterer Computer das Update."),
     DO_APPROVE("Review the update and its plan.", "Prüfen Sie das Update und seinen Plan."),
+    APPROVAL_DEADLINE("It must be installed by {0}.", "Es muss bis {0} installiert sein."),
+    APPROVE_BY(
+            "Approve it by {0}, so that its machines get it before the next Patch Tuesday.",
+            "Genehmigen Sie es bis {0}, damit die Computer es vor dem nächsten Patchday erhalten."),
+    AWAITS_THESE_PILOTS(
+            "Until then {0} waits too, because it has no pilots of its own.",
+            "Bis dahin wartet auch {0}, weil dieser Rollout keine eigenen Piloten hat."),
     DO_BLOCK_OR_ACCEPT("Find out whether the update is the cause.", "Klären Sie, ob das Update die Ursache ist."),
     DO_AWAIT_UNDO(
             "The update is being undone, and a running machine removes it in its maintenance window.",

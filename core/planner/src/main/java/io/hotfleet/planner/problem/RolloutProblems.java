@@ -4,9 +4,11 @@ import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.ActionKind;
+import io.hotfleet.domain.fleet.Deadlines;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.message.RolloutReason;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.MachineConcern;
 import io.hotfleet.planner.progress.RolloutActions;
@@ -30,6 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the problems of one rollout as a whole.
 @NullMarked
@@ -49,13 +52,13 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                 && in.policy().needsApproval()
                 && !approved.contains(rollout.key().id().value())) {
             RolloutActions own = actions.get();
-            found.add(withKnownIssues(Problem.of(
+            found.add(withKnownIssues(withDeadline(Problem.of(
                             ProblemKind.APPROVAL,
                             "",
                             // Machines whose installed update is unknown do not count as lacking it.
                             ProblemText.CAUSE_APPROVAL.of(
                                     lacking > 0 ? lacking : own.progress().outstanding()),
-                            ProblemText.DO_APPROVE.of()))
+                            ProblemText.DO_APPROVE.of())))
                     .offering(own.action(ActionKind.APPROVE))
                     .offering(own.siblings().isEmpty() ? List.of() : List.of(own.action(ActionKind.APPROVE_MONTH)))
                     .from(rollout.started()));
@@ -67,6 +70,23 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
         }
         found.replaceAll(this::withReleased);
         return found;
+    }
+
+    /// The policy's deadline, or else the last time at which an approval costs no machine the month.
+    private Problem withDeadline(Problem approval) {
+        Offer offer = rollout.offer(in.plan()).orElse(null);
+        if (offer == null) {
+            return approval;
+        }
+        Optional<Deadlines.Due> due = new Deadlines(in.policy(), in.plan().catalogue())
+                .of(offer.rows().getFirst().release());
+        if (due.isPresent()) {
+            return approval.noting(ProblemText.APPROVAL_DEADLINE.of(due.get().at()));
+        }
+        long last = in.gates(List.of()).lastChances().lastWindow(offer, 0, rollout.started());
+        return last > in.minute() && last < Minutes.NEVER
+                ? approval.noting(ProblemText.APPROVE_BY.of(Minutes.instant(last)))
+                : approval;
     }
 
     private Problem withKnownIssues(Problem approval) {
@@ -89,9 +109,9 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                 : problem.noting(ProblemText.RESUME_ALSO_RELEASES.of(String.join(", ", released)));
     }
 
-    private boolean lacksPilots() {
-        return IntStream.rangeClosed(0, rollout.clearance().pilotRing())
-                .allMatch(ring -> in.topology().units(rollout.key().product(), ring) == 0);
+    private boolean lacksPilots(Rollout one) {
+        return IntStream.rangeClosed(0, one.clearance().pilotRing())
+                .allMatch(ring -> in.topology().units(one.key().product(), ring) == 0);
     }
 
     /// Its own dismissal takes the place of the rollout's resume, which would accept more.
@@ -112,6 +132,10 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
     Problem relate(Problem problem) {
         if (rollout.key().id().equals(problem.incident())) {
             return asHarm(problem);
+        }
+        if (problem.id().equals(WaitCode.HOTPATCH_MISSING.name()) && awaitsPilotsOf(problem.rollout())) {
+            return problem.noting(
+                    ProblemText.AWAITS_THESE_PILOTS.of(rollout.key().id().value()));
         }
         if (problem.suspects().isEmpty() || !MachineConcern.isRecent(rollout, in.minute())) {
             return problem;
@@ -134,6 +158,16 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                 .filter(member -> member.product().equals(rollout.key().product()))
                 .isPresent());
         return areAllItsOwn && problem.actions().isEmpty() ? problem.offering(own.only(ActionKind.OFFER)) : problem;
+    }
+
+    /// A product without pilots waits for those of the month's other products.
+    private boolean awaitsPilotsOf(@Nullable RolloutId other) {
+        return !rollout.state().ended()
+                && rollout.clearance().awaited().containsValue(Clearance.Awaited.PILOT)
+                && lacksPilots(rollout)
+                && actions.get().all().stream()
+                        .filter(one -> one.key().id().equals(other))
+                        .anyMatch(one -> one.key().month().equals(rollout.key().month()) && !lacksPilots(one));
     }
 
     /// Adds the rollout's decisions to a problem that its update has caused.
@@ -238,7 +272,7 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                     case UNHEALTHY, RETRY -> asHarm(problem);
                     case UNHEALTHY_PEER -> ofAwaitedMachine(waiting).asHarm(problem);
                     case SUSPECTED_UPDATE ->
-                        (lacksPilots() ? problem.noting(ProblemText.NO_PILOTS_LEFT.of()) : problem)
+                        (lacksPilots(rollout) ? problem.noting(ProblemText.NO_PILOTS_LEFT.of()) : problem)
                                 .partOf(suspicion == null ? null : new RolloutId(suspicion.source()))
                                 .offering(actions.get().decisions());
                     case PILOT_MISSING -> problem.offering(actions.get().decisions());

@@ -10,6 +10,7 @@ import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.progress.ServerStates;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.restart.FleetHold;
@@ -179,6 +180,15 @@ class ServerStatesTest extends FleetStory {
         assertThat(of("late-old").state()).isEqualTo("WAITING");
         assertThat(reason("late-old"))
                 .isEqualTo("waits for the pilot test-1: the catalogue has no hotpatch for 2025-02");
+        assertThat(Problems.of(fleet.context()))
+                .filteredOn(problem -> problem.id().equals("HOTPATCH_MISSING"))
+                .singleElement()
+                .satisfies(problem -> assertThat(remedy(problem))
+                        .contains("Until then " + OLDER_FEBRUARY + " waits too, because it has no pilots of its own."));
+
+        release("2025-02-11", Release.Kind.HOTPATCH, HOTPATCH);
+        workWithout(Duration.ofDays(10), machine -> {});
+        assertThat(states()).containsOnly("PROTECTED");
     }
 
     private List<String> states() {
