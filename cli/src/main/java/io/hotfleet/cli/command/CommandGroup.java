@@ -28,18 +28,31 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /// The subcommands of `hotfleet`, grouped and ordered as the help lists them.
 @NullMarked
 record CommandGroup(String heading, List<Class<?>> commands) {
-    /// The help lists these first, in the order in which a new user needs them, and not again in their groups.
-    private static final CommandGroup FIRST = new CommandGroup(
-            "Commands to begin with",
-            List.of(
-                    DemoCommand.class,
-                    InitCommand.class,
-                    CheckCommand.class,
-                    RehearseCommand.class,
-                    PlanCommand.class,
-                    UpCommand.class,
-                    ApplyCommand.class,
-                    RolloutCommand.class));
+    /// The first page of the help, in the order in which a user needs them. The whole list begins with these too, and
+    /// does not repeat them in their groups.
+    private static final List<CommandGroup> FIRST_PAGE = List.of(
+            new CommandGroup(
+                    "Commands to begin with",
+                    List.of(
+                            DemoCommand.class,
+                            InitCommand.class,
+                            CheckCommand.class,
+                            RehearseCommand.class,
+                            UpCommand.class,
+                            ApplyCommand.class)),
+            new CommandGroup(
+                    "Commands for every day",
+                    List.of(
+                            FleetCommand.class,
+                            MachineCommand.class,
+                            PlanCommand.class,
+                            RolloutCommand.class,
+                            HoldCommand.class,
+                            ImportCommand.class,
+                            ReportCommand.class)));
+
+    private static final CommandGroup CHECKOUT = new CommandGroup(
+            "Commands for a source checkout, built on first use", List.of(DevCommand.class, LearnCommand.class));
 
     private static final List<CommandGroup> GROUPS = List.of(
             new CommandGroup(
@@ -81,9 +94,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                             DownCommand.class,
                             StatusCommand.class,
                             BackupCommand.class,
-                            RestoreCommand.class,
-                            DevCommand.class,
-                            LearnCommand.class)),
+                            RestoreCommand.class)),
             new CommandGroup(
                     "Commands for setup and vendor data",
                     List.of(
@@ -96,8 +107,6 @@ record CommandGroup(String heading, List<Class<?>> commands) {
 
     /// The launcher of a checkout runs these itself.
     private static final String LAUNCHER_COMMANDS = """
-
-            Commands for a source checkout, built on first use:
               bench        Measure Hotfleet on this machine and verify each result.
               build        Build the command and the services ahead of their first use.
               images       Build the container images.
@@ -108,7 +117,9 @@ record CommandGroup(String heading, List<Class<?>> commands) {
             """;
 
     static List<Class<?>> all() {
-        return GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
+        return Stream.concat(GROUPS.stream(), Stream.of(CHECKOUT))
+                .flatMap(group -> group.commands().stream())
+                .toList();
     }
 
     static String name(Class<?> command) {
@@ -125,26 +136,28 @@ record CommandGroup(String heading, List<Class<?>> commands) {
     }
 
     private static String render(Help help, boolean brief) {
-        Map<String, Help> visible = help.subcommands();
         StringBuilder text = new StringBuilder();
-        for (CommandGroup group : brief
-                ? List.of(FIRST)
-                : Stream.concat(Stream.of(FIRST), GROUPS.stream()).toList()) {
-            text.append("%n%s:%n".formatted(group.heading()));
-            for (Class<?> command : group.commands()) {
-                Help described = visible.get(name(command));
-                if (described != null
-                        && (group.equals(FIRST) || !FIRST.commands().contains(command))) {
-                    text.append("  %-12s %s%n".formatted(name(command), firstSentence(described)));
-                }
-            }
-        }
+        FIRST_PAGE.forEach(group -> text.append(group.render(help, List.of())));
         if (brief) {
             return text + "%nRun 'hotfleet help' to list all commands.%n".formatted();
         }
+        List<Class<?>> listed =
+                FIRST_PAGE.stream().flatMap(group -> group.commands().stream()).toList();
+        GROUPS.forEach(group -> text.append(group.render(help, listed)));
         return Installation.isAt(Home.current().checkout())
                 ? text.toString()
-                : text + LAUNCHER_COMMANDS.replace("\n", System.lineSeparator());
+                : text + CHECKOUT.render(help, listed) + LAUNCHER_COMMANDS.replace("\n", System.lineSeparator());
+    }
+
+    private String render(Help help, List<Class<?>> omitted) {
+        StringBuilder text = new StringBuilder("%n%s:%n".formatted(heading));
+        for (Class<?> command : commands) {
+            Help described = help.subcommands().get(name(command));
+            if (described != null && !omitted.contains(command)) {
+                text.append("  %-12s %s%n".formatted(name(command), firstSentence(described)));
+            }
+        }
+        return text.toString();
     }
 
     private static String firstSentence(Help help) {

@@ -1,7 +1,6 @@
 package io.hotfleet.cli.command;
 
 import io.hotfleet.assessment.UnknownMachine;
-import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.CommandLines;
@@ -34,14 +33,14 @@ public final class CommandLineFactory {
                 return of(List.of(command)).execute(args);
             }
         }
-        return of(CommandGroup.all(), DetailsOption.isTerminal()).execute(args);
+        return of(CommandGroup.all(), true).execute(args);
     }
 
     private static CommandLine of(List<Class<?>> commands) {
         return of(commands, false);
     }
 
-    static CommandLine of(List<Class<?>> commands, boolean briefHelp) {
+    private static CommandLine of(List<Class<?>> commands, boolean briefHelp) {
         CommandLine line = new CommandLine(new HotfleetCommand());
         commands.forEach(line::addSubcommand);
         CommandGroup.listInHelp(line, briefHelp);
@@ -51,12 +50,15 @@ public final class CommandLineFactory {
                 invalid.errors().forEach(Messages::print);
                 return CommandLine.ExitCode.USAGE;
             }
-            return usual.handleExecutionException(translated(problem), command, parsed);
+            return usual.handleExecutionException(translated(problem, command), command, parsed);
         });
     }
 
-    /// The rejections for which node-simulator responds with a client error.
-    private static Exception translated(Exception problem) {
+    private static Exception translated(Exception problem, CommandLine command) {
+        if (problem instanceof Failure refusal) {
+            return OptionNames.in(refusal, command.getParseResult());
+        }
+        // node-simulator responds to this with a client error.
         return problem instanceof UnknownMachine ? Failure.badInput(problem.getMessage()) : problem;
     }
 }

@@ -77,6 +77,9 @@ final class PlanCommand implements Runnable {
     private @Nullable String releases;
 
     @Mixin
+    private PlanSelection selection = new PlanSelection();
+
+    @Mixin
     private ReportOutputs outputs = new ReportOutputs();
 
     @Mixin
@@ -101,7 +104,8 @@ final class PlanCommand implements Runnable {
         }
         Language words = language.language();
         Map<String, OutputFile> wanted = details.applyTo(outputs.checked());
-        ReportOutputs.write(wanted, PlanReport.of(fleet == null ? ofFiles(wanted) : ofLiveFleet(fleet), words));
+        UpdatePlan whole = fleet == null ? ofFiles(wanted) : ofLiveFleet(fleet);
+        ReportOutputs.write(wanted, PlanReport.of(selection.from(whole), words));
     }
 
     private UpdatePlan ofLiveFleet(String name) {

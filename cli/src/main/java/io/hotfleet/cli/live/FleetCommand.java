@@ -59,7 +59,8 @@ public final class FleetCommand {
 
     @Command(
             name = "show",
-            description = "Show a fleet's counts, work list, clusters, groups, active rollouts, holds and problems.")
+            description =
+                    "Show what needs you in a fleet, and then its counts, work list, clusters, groups, active rollouts and holds.")
     static final class Show extends LiveCommand {
 
         @Parameters(paramLabel = "FLEET", arity = "0..1", description = "the fleet (default: the only one)")
@@ -87,11 +88,11 @@ public final class FleetCommand {
             shown.putArray("rollouts").addAll(rollouts.json());
             shown.putArray("holds").addAll(holds.json());
             print(shown, () -> {
+                FleetText.printNeeds(view, problems.items());
                 FleetText.print(view, overview);
                 ClusterText.print(clusters.items(), groups.items());
                 RolloutText.table(rollouts.items()).printIfAny();
                 HoldCommand.table(holds.items()).printIfAny();
-                FleetText.printProblems(problems.items());
             });
             return fleet.checkFacts(overview.factsState());
         }

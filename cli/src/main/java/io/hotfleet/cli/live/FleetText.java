@@ -20,10 +20,18 @@ final class FleetText {
 
     private FleetText() {}
 
-    static void print(FleetView fleet, FleetOverview overview) {
+    /// What a person has to do.
+    static void printNeeds(FleetView fleet, List<FleetProblem> problems) {
         Terminal.field("Fleet", fleet.fleet() + (fleet.simulated() ? " (simulated)" : ""));
         Terminal.field("State", state(fleet));
         missingSinceRestore(fleet);
+        int count = FleetProblem.entries(problems).size();
+        Terminal.field("Needs you", count == 0 ? "nothing" : count + (count == 1 ? " problem" : " problems"));
+        printProblems(problems);
+        Terminal.line("");
+    }
+
+    static void print(FleetView fleet, FleetOverview overview) {
         Terminal.field("Fleet time", Terminal.time(overview.at()));
         Terminal.field("Strategy", Terminal.word(fleet.strategy()));
         Terminal.field("Machines", overview.machines());
@@ -80,7 +88,7 @@ final class FleetText {
                         overview.status().unknown());
     }
 
-    static void printProblems(List<FleetProblem> problems) {
+    private static void printProblems(List<FleetProblem> problems) {
         for (FleetProblem.Entry entry : FleetProblem.entries(problems)) {
             FleetProblem problem = entry.problem();
             Terminal.line("");
@@ -120,8 +128,9 @@ final class FleetText {
                     "Fleet %s is active. Its rollouts continue within a minute; follow them with 'hotfleet rollout status %s --watch'."
                             .formatted(fleet.fleet(), fleet.fleet()));
         } else {
-            Terminal.line("Fleet %s is active, but machines that have not reported since the restore still wait, and so do their clusters."
-                    .formatted(fleet.fleet()));
+            Terminal.line(
+                    "Fleet %s is active, but machines that have not reported since the restore still wait, and so do their clusters."
+                            .formatted(fleet.fleet()));
             missingSinceRestore(fleet);
         }
     }

@@ -47,7 +47,8 @@ public final class MachineCommand {
 
     @Command(
             name = "list",
-            description = "List machines with eligibility, track, installed update, compliance and last contact.")
+            description =
+                    "List machines with their next update, eligibility, track, installed update, compliance and last contact.")
     static final class ListMachines extends LiveCommand {
 
         private static final int PAGE_MACHINES = 1_000;
@@ -85,12 +86,24 @@ public final class MachineCommand {
             }
             ObjectNode received = read(fleet, wanted);
             MachinePage list = Responses.read(received, MachinePage.class);
-            print(received, () -> (filters.namesFix() ? causes(list) : table(list)).print("No machines match."));
+            print(received, () -> printText(fleet, list));
             if (list.items().size() < list.total()) {
                 Messages.print("%d of %d machines are shown; use filters, --limit or --csv"
                         .formatted(list.items().size(), list.total()));
             }
             return fleet.checkFacts(list.factsState());
+        }
+
+        private void printText(FleetApi fleet, MachinePage list) {
+            if (list.items().isEmpty()) {
+                Terminal.line("No machines match.");
+                return;
+            }
+            NextUpdates next = NextUpdates.of(fleet);
+            (filters.namesFix() ? causes(list, next) : table(list, next)).print("");
+            if (next.whyUnknown() != null) {
+                Messages.print(Terminal.safe("the next updates are unknown: " + next.whyUnknown()));
+            }
         }
 
         private ObjectNode read(FleetApi fleet, int wanted) {
@@ -123,11 +136,12 @@ public final class MachineCommand {
             }
         }
 
-        private static Table causes(MachinePage list) {
-            Table table = new Table("MACHINE", "INSTALLED", "FIX", "WHY");
+        private static Table causes(MachinePage list, NextUpdates next) {
+            Table table = new Table("MACHINE", "NEXT UPDATE", "INSTALLED", "FIX", "WHY");
             for (MachineRow row : list.items()) {
                 table.add(
                         row.machine(),
+                        next.cell(row.machine()),
                         FleetText.kb(row.kb()),
                         list.uncertain().contains(row.machine()) ? "unknown" : "missing",
                         why(row));
@@ -135,9 +149,10 @@ public final class MachineCommand {
             return table;
         }
 
-        private static Table table(MachinePage list) {
+        private static Table table(MachinePage list, NextUpdates next) {
             Table table = new Table(
                     "MACHINE",
+                    "NEXT UPDATE",
                     "CLUSTER",
                     "ELIGIBILITY",
                     "GATE",
@@ -151,6 +166,7 @@ public final class MachineCommand {
             for (MachineRow row : list.items()) {
                 table.add(
                         row.machine(),
+                        next.cell(row.machine()),
                         row.cluster(),
                         Terminal.word(row.label()),
                         row.gates().isEmpty() ? "" : row.gates().getFirst().gate(),
@@ -169,7 +185,7 @@ public final class MachineCommand {
         }
     }
 
-    @Command(name = "show", description = "Explain a machine's verdict, and show its latest updates.")
+    @Command(name = "show", description = "Show when a machine is updated next, its verdict and its latest updates.")
     static final class Show extends LiveCommand {
 
         private static final int UPDATES_SHOWN = 10;
@@ -204,6 +220,8 @@ public final class MachineCommand {
             shown.set("outlook", outlook);
             shown.set("placement", fleet.get("/machines/" + machine + "/placement"));
             print(shown, () -> {
+                Terminal.field("Machine", name);
+                Terminal.field("Next update", NextUpdates.of(fleet).sentence(name));
                 summary(details.machine());
                 ClusterText.printFor(name, clusters.items(), groups.items());
                 placement(Responses.read(shown.get("placement"), MachinePlacement.class));
@@ -216,7 +234,7 @@ public final class MachineCommand {
                         held.isEmpty()
                                 ? ""
                                 : "A request such as 'machine restart' may still restart it; see its --dry-run.");
-                explanation(details.explanation());
+                explanation(details.explanation(), details.machine().cumulativeOnly());
                 SecurityText.printOffered(details.offered());
                 updates(updates.items());
             });
@@ -244,7 +262,6 @@ public final class MachineCommand {
         }
 
         private static void summary(MachineRow row) {
-            Terminal.field("Machine", row.machine());
             Terminal.field("Cluster", row.cluster());
             Terminal.field("Ring", row.ring());
             if (row.patchGroup() != null) {
@@ -288,7 +305,8 @@ public final class MachineCommand {
                     .orElse("");
         }
 
-        private static void explanation(Explanation explanation) {
+        /// @param cumulativeOnly whether only another version of Windows would help, which is no daily task
+        private static void explanation(Explanation explanation, boolean cumulativeOnly) {
             Terminal.line("");
             Terminal.line(explanation.conclusion().toString());
             for (Explanation.Gate gate : explanation.relevantGates()) {
@@ -296,7 +314,9 @@ public final class MachineCommand {
             }
             if (explanation.next() != null) {
                 Terminal.field("To hotpatch", explanation.next().step());
-                explanation.next().steps().forEach(Show::step);
+                if (!cumulativeOnly) {
+                    explanation.next().steps().forEach(Show::step);
+                }
             }
             explanation
                     .knownIssues()

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 /// What `check`, `rehearse` and `plan` say first about 80 servers, of which 38 can never be hotpatched.
 @Tag("thorough")
@@ -114,16 +113,6 @@ class FirstScreenTest {
                 System.clearProperty("hotfleet.terminal");
             }
         }
-    }
-
-    @Test
-    void helpOnATerminalListsOnlyTheFirstCommands() {
-        CommandLine line = CommandLineFactory.of(CommandGroup.all(), true);
-
-        assertThat(line.getUsageMessage())
-                .contains("  init ", "'hotfleet help' to list all")
-                .doesNotContain("  backup ");
-        assertThat(run("help").out()).contains("  backup ");
     }
 
     @Test

@@ -33,19 +33,21 @@ class HelpTest {
 
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(result.out())
-                .isEqualTo(run("help").out())
                 .isEqualTo(run("--help").out())
-                .contains("Commands for live fleets:", "\n  check ", "\n  up ");
+                .contains("Commands for every day:", "\n  check ", "\n  machine ", "'hotfleet help' to list all")
+                .doesNotContain("\n  backup ", "\n  dev ", "\n  bench ");
     }
 
     @Test
-    void helpBeginsWithEightCommandsAndListsEachCommandOnce() {
+    void helpBeginsWithTheFirstPageAndListsEachCommandOnce() {
         List<String> groups = Stream.of(run("help").out().split("\n\n", -1))
                 .filter(part -> part.startsWith("Commands"))
                 .toList();
 
-        assertThat(names(groups.getFirst()))
-                .containsExactly("demo", "init", "check", "rehearse", "plan", "up", "apply", "rollout");
+        assertThat(names(groups.getFirst())).containsExactly("demo", "init", "check", "rehearse", "up", "apply");
+        assertThat(names(groups.get(1)))
+                .containsExactly("fleet", "machine", "plan", "rollout", "hold", "import", "report");
+        assertThat(names(groups.getLast())).startsWith("dev", "learn", "bench");
         assertThat(names(String.join("\n", groups)))
                 .doesNotHaveDuplicates()
                 .containsAll(ALL.getHelp().subcommands().keySet());

@@ -132,6 +132,24 @@ class PlanCommandTest {
     }
 
     @Test
+    void selectedMachinesKeepTheirTimesOfTheWholePlan() throws IOException {
+        List<String> all = plan("--month=2026-10", "--csv=-").out().lines().toList();
+
+        assertThat(plan("--month=2026-10", "--csv=-", "--machine=SQL,test-*")
+                        .out()
+                        .lines())
+                .hasSize(4)
+                .containsExactlyElementsOf(all.stream()
+                        .filter(line -> line.matches("(name|sql|test).*"))
+                        .toList());
+        assertThat(plan("--month=2026-10", "--machine=test-1").out().replaceAll("\\s+", " "))
+                .contains("1 of 1 server, with 1 restart", "Sat 17 Oct 2026, 23:30-00:28")
+                .doesNotContain("sql-1");
+        assertThat(plan("--month=2026-10", "--machine=erp,tset-1").err())
+                .containsExactly("hotfleet: --machine: no machine or cluster matches 'tset-1'; did you mean 'test-1'?");
+    }
+
+    @Test
     void badArgumentsAreRefused() throws IOException {
         assertThat(InProcess.run("plan").exitCode()).isEqualTo(2);
         for (String argument : List.of(

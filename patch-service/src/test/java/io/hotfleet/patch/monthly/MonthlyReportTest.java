@@ -249,14 +249,12 @@ class MonthlyReportTest extends LiveTest {
     }
 
     private Stream<String> requests() {
-        return january().exceptions().stream()
-                .skip(1)
-                .map(one -> "%s %s %s %s"
-                        .formatted(
-                                one.kind(),
-                                one.machine(),
-                                one.text(),
-                                one.ended() == null ? "open" : Duration.between(one.since(), one.ended())));
+        return january().exceptions().stream().skip(1).map(one -> "%s %s %s %s"
+                .formatted(
+                        one.kind(),
+                        one.machine(),
+                        one.text(),
+                        one.ended() == null ? "open" : Duration.between(one.since(), one.ended())));
     }
 
     @Test

@@ -59,7 +59,8 @@ final class UnitWait {
         }
         Optional<Obstacle> approval = Optional.ofNullable(progress.offer())
                 .filter(offer -> shared.code() == WaitCode.APPROVAL)
-                .flatMap(offer -> facts.restraints().missingApproval(offer, reader.in().policy()))
+                .flatMap(offer ->
+                        facts.restraints().missingApproval(offer, reader.in().policy()))
                 .map(own -> new Obstacle(WaitCode.APPROVAL, own));
         if (approval.isPresent() || !isOfAnotherRollout(shared)) {
             return approval.orElse(shared);
@@ -74,7 +75,8 @@ final class UnitWait {
     private boolean isOfAnotherRollout(Obstacle shared) {
         Rollout own = progress.rollout();
         return switch (shared.code()) {
-            case APPROVAL -> RolloutReason.isOtherApproval(shared.message(), own.key().id().value());
+            case APPROVAL ->
+                RolloutReason.isOtherApproval(shared.message(), own.key().id().value());
             case SUSPECTED_UPDATE -> own.clearance().suspicion() == null;
             case ROLLOUT_HALTED, ROLLOUT_HELD ->
                 !shared.message().arguments().contains(own.key().id().value());

@@ -37,7 +37,9 @@ class ApprovalDeadlineTest extends FleetStory {
         servers("web", 1);
         settle();
 
-        assertThat(advice()).contains("It must be installed by 2025-02-25T18:00:00Z").doesNotContain("Approve it by");
+        assertThat(advice())
+                .contains("It must be installed by 2025-02-25T18:00:00Z")
+                .doesNotContain("Approve it by");
     }
 
     private String advice() {

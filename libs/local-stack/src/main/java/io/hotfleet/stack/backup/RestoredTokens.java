@@ -23,7 +23,8 @@ public record RestoredTokens(Home home) {
         Optional<String> restore = new Restore(home).id();
         Path done = home.folder().resolve(DONE_FILE);
         try {
-            if (restore.isEmpty() || (Files.exists(done) && Files.readString(done).equals(restore.get()))) {
+            if (restore.isEmpty()
+                    || (Files.exists(done) && Files.readString(done).equals(restore.get()))) {
                 return;
             }
             new IssuedTokens(new StackKey(home)).endUnlisted();

@@ -49,10 +49,18 @@ class LiveCommandsTest {
                         .lines()
                         .skip(1))
                 .hasSize(10)
-                .allMatch(line -> line.matches("cu-\\d+ +- +blocked +BASELINE +off +KB5131080 +compliant .*"));
+                .allMatch(line -> line.matches(
+                        "cu-\\d+ +\\d{4}-.* UTC if resumed +- +blocked +BASELINE +off +KB5131080 +compliant .*"));
         assertThat(out("machine", "list", FLEET, "--status=eligible", "--csv").lines())
                 .hasSize(1 + 106);
         assertThat(out("machine", "show", FLEET, "NOVBS-01")).contains("novbs-01", "not eligible", "VBS_NOT_RUNNING");
+        assertThat(out("machine", "show", FLEET, "NOVBS-01")
+                        .lines()
+                        .skip(1)
+                        .findFirst()
+                        .orElseThrow())
+                .matches("Next update: .*\\d\\d:\\d\\d.*, with a restart, if the fleet is resumed now");
+        assertThat(out("fleet", "show", FLEET)).containsSubsequence("State:", "Needs you:", "Machines:     130");
     }
 
     @Test
