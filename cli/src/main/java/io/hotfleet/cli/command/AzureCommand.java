@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = "Read a fleet from Azure, plan update waves, and turn hotpatching on or off.",
         footer = {
             "",
-            "Signs in with the AZURE_* variables, az login or a managed identity. See docs/integrations/azure-sign-in.md."
+            "Signs in with the AZURE_* variables, az login or a managed identity. See docs/integrations/azure.md#sign-in."
         },
         subcommands = {AzureConnectCommand.class, AzurePlanCommand.class})
 final class AzureCommand {

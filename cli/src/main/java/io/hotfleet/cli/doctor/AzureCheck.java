@@ -58,7 +58,7 @@ record AzureCheck(Map<String, String> environment, Clock time, ClockCheck clock)
                     SIGN_IN,
                     Finding.sentence(e),
                     "Check the AZURE_* variables and that the credential has not expired;"
-                            + " see docs/integrations/azure-sign-in.md."));
+                            + " see docs/integrations/azure.md#sign-in."));
             findings.addAll(blocked("a sign-in", SUBSCRIPTIONS, PERMISSIONS, GRAPH));
         }
         return findings;

@@ -15,7 +15,8 @@ import java.util.Optional;
 public record NativeExecutable(Path file, boolean stale) {
     private static final String CURE = "set GRAALVM_HOME and build it with ./hotfleet test -Dquick -Dnative";
 
-    /// A service's own options, in a stack and in images. A small young generation would slow the other services.
+    /// A service's own options, in a stack and in images. A small young generation saves licensing-service about a
+    /// third of its memory at no cost in time. It would slow the other services by a fifth or more.
     public static List<String> own(String module) {
         return module.equals("licensing-service") ? List.of("-Xmn16m") : List.of();
     }

@@ -33,7 +33,7 @@ public record ServiceJvm(String module, Path jar) {
     public static final List<String> PORTABLE_CACHE =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
 
-    /// Leaves out the optimising compiler.
+    /// Leaves out the optimising compiler, which costs more than it saves in a short run such as a first scenario.
     public static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
     private static final List<String> OPTIONS = List.of(

@@ -60,10 +60,38 @@ class InputReferenceTest {
 
     @Test
     void lintRulesAreUpToDate() {
-        ReferencePage.of("docs/lint-rules.md", "Rule")
-                .add("# Lint rules")
+        ReferencePage.of("docs/lint.md", "Rule by InputReferenceTest")
                 .add("""
-                        [`hotfleet lint`](lint.md) applies these rules. They follow the REST specifications of `Microsoft.Compute` and
+                        # Lint
+
+                        `hotfleet lint FILE...` finds Azure patch settings that will not deploy, prevent hotpatching or waste a licence. It applies [these rules](#rules).
+
+                        ```
+                        $ hotfleet lint examples/template.json
+                        examples/template.json:5: error: web-1: Hotpatching needs patchMode AutomaticByPlatform: patchMode is AutomaticByOS (the default of parameter patchMode), enableHotpatching is true [hotpatch-patch-mode]
+                        ```
+
+                        An unreadable file gives the exit code 2.
+
+                        ## Files
+
+                        | Source | How to get it |
+                        |---|---|
+                        | existing machines | an [Azure export](evidence.md#azure-resource-graph) |
+                        | ARM template | the file and its parameter files, their folder, or the portal's ZIP download (up to 100 files and 16 MiB); linked templates are not read |
+                        | Bicep | `az bicep build --file main.bicep --stdout > main.json` |
+                        | Terraform (azurerm, azapi) | `terraform plan -out plan`, then `terraform show -json plan > plan.json` |
+
+                        In a template, an omitted setting has Azure's default. In an export, it is unknown and triggers no rule.
+
+                        Expressions are evaluated from variables, parameter files, defaults and the values passed to modules. A rule that needs any other value is reported as unchecked.
+                        A loop counts once, and a resource is skipped only if its condition is always false.
+
+                        A template is checked once for each of its parameter files, which are matched by file name, folder and declared parameters. Secure values, Key Vault
+                        references and pipeline tokens such as `#{name}#` stay unchecked.""")
+                .add("## Rules")
+                .add("""
+                        The rules follow the REST specifications of `Microsoft.Compute` and
                         `Microsoft.Maintenance`, Azure's documented limits for maintenance configurations, and the [gates](gates.md).
                         The `terraform-` rules follow the source of the azurerm provider, which makes these checks only during `apply`.
                         They skip state files and the resources that a plan leaves unchanged.""")

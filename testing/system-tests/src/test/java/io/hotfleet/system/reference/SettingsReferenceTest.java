@@ -49,7 +49,7 @@ class SettingsReferenceTest {
                 .add("""
                         # Settings of the command
 
-                        `hotfleet` reads these environment variables, and those for [Azure sign-in](../integrations/azure-sign-in.md) and [proxies](../integrations/proxies.md).
+                        `hotfleet` reads these environment variables, and those for [Azure sign-in](../integrations/azure.md#sign-in) and [proxies](../integrations/proxies.md).
                         """)
                 .table(List.of("Variable", "Default", "Description"), List.copyOf(rows.values()))
                 .add("""

@@ -48,7 +48,7 @@ class AgentFleetTest {
     @Test
     void serversAreEnrolledPatchedAndUpgradedAndStayConnected() throws IOException {
         List<Server> fresh = createFleet("contoso");
-        String fromTheGuide = AgentGuideTest.commands(AgentGuideTest.guide("windows-agent.md"))
+        String fromTheGuide = AgentGuideTest.commands(AgentGuideTest.agentGuide())
                 .get(2);
         assertThat(deploy("contoso", "--machines=" + SERVERS, fromTheGuide + " -ComputerName gone"))
                 .startsWith("gone Failed")

@@ -46,7 +46,7 @@ class AgentGuideTest {
     @Test
     void theAgentIsInstalledPatchesAndIsRemoved() throws IOException {
         Server server = fleet.enter(BASELINE, "{}", "sql-1", "sql-2");
-        String guide = guide("windows-agent.md");
+        String guide = agentGuide();
         List<String> commands = commands(guide);
         assertThat(commands).hasSize(6);
         String check = "function Get-Service { @{ Status = 'Running' } }\n"
@@ -91,7 +91,7 @@ class AgentGuideTest {
 
     /// `AgentFleetTest` runs the third command.
     private void install(Server server, String options) throws IOException {
-        List<String> steps = commands(guide("windows-agent.md"));
+        List<String> steps = commands(agentGuide());
         Path folder = server.folder().resolve("package");
         fleet.unpack(folder);
         server.script("Set-Location '%s'; %s%s; %s; %s %s"
@@ -101,6 +101,11 @@ class AgentGuideTest {
 
     private String machineShow() {
         return AgentStack.CLI.run("machine", "show", fleet.name(), "sql-1").out();
+    }
+
+    /// The walk-through installs the agent, and the agent's own page has the rest.
+    static String agentGuide() throws IOException {
+        return Files.readString(Cli.ROOT.resolve("docs/walkthrough.md")) + guide("windows-agent.md");
     }
 
     static String guide(String page) throws IOException {
