@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Follows `docs/kubectl.md` on the local stack, without its `kubectl` commands.
+/// Follows `docs/kubectl.md` on the local stack, without its `kubectl` commands, and `docs/curl.md`.
 @ExtendWith(SharedStack.class)
 @Tag("essential")
 class CurlTutorialTest {
@@ -35,7 +35,7 @@ class CurlTutorialTest {
         apis = Apis.of(SharedStack.CLI);
         String token = SharedStack.CLI.run("token", "--role", "operator").out().strip();
         requests = CurlTutorial.follow(
-                folder, commands -> commands.startsWith("kubectl ") ? "TOKEN=" + token : withOwnAddresses(commands));
+                "docs/kubectl.md", folder, commands -> commands.startsWith("kubectl ") ? "TOKEN=" + token : withOwnAddresses(commands));
     }
 
     private static String withOwnAddresses(String commands) {
@@ -53,6 +53,18 @@ class CurlTutorialTest {
         assertThat(apis.send("licensing-service", "GET", "/api/v1/fleets/lab", "")
                         .statusCode())
                 .isEqualTo(404);
+    }
+
+    @Test
+    void aRealFleetIsPatchedWithCurl(@TempDir Path folder) throws IOException, InterruptedException {
+        String token = SharedStack.token(SharedStack.CLI);
+
+        List<String> sent = CurlTutorial.follow(
+                "docs/curl.md",
+                folder,
+                commands -> commands.startsWith("hotfleet up") ? "TOKEN=" + token : withOwnAddresses(commands));
+
+        assertThat(sent).anyMatch(request -> request.endsWith("/fleets/branch/reports"));
     }
 
     @ParameterizedTest

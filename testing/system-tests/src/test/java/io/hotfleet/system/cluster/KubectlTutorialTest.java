@@ -33,7 +33,7 @@ class KubectlTutorialTest {
         Map<String, String> ports = CurlTutorial.PORTS.stream()
                 .collect(Collectors.toMap(String::valueOf, _ -> String.valueOf(TestPorts.next())));
 
-        CurlTutorial.follow(folder, commands -> PORT.matcher(commands)
+        CurlTutorial.follow("docs/kubectl.md", folder, commands -> PORT.matcher(commands)
                 .replaceAll(port -> ports.get(port.group()))
                 .replace("kubectl ", Cluster.command() + " "));
     }

@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Runs the code blocks of `docs/kubectl.md` in one Bash, and compares the responses with the page.
+/// Runs the code blocks of a page of the manual in one Bash, and compares the responses with the page.
 ///
 /// A `json` block is an excerpt of the last line that the preceding `sh` block prints.
 public final class CurlTutorial {
@@ -35,9 +35,9 @@ public final class CurlTutorial {
 
     /// @param edit adapts a block's commands to the test's environment
     /// @return the requests that were sent, each as its method and URL
-    public static List<String> follow(Path folder, UnaryOperator<String> edit)
+    public static List<String> follow(String page, Path folder, UnaryOperator<String> edit)
             throws IOException, InterruptedException {
-        List<Step> steps = steps();
+        List<Step> steps = steps(page);
         StringBuilder script = new StringBuilder(PROLOGUE);
         steps.forEach(step -> script.append(edit.apply(step.commands())).append("\necho '" + END_OF_STEP + "'\n"));
         Path out = folder.resolve("out.log");
@@ -66,8 +66,8 @@ public final class CurlTutorial {
                 .toList();
     }
 
-    private static List<Step> steps() throws IOException {
-        String page = Files.readString(Cli.ROOT.resolve("docs/kubectl.md"));
+    private static List<Step> steps(String path) throws IOException {
+        String page = Files.readString(Cli.ROOT.resolve(path));
         List<Step> steps = STEP.matcher(page)
                 .results()
                 .map(found -> new Step(found.group(1), found.group(2)))
