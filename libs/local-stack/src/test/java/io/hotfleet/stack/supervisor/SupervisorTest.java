@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
+import io.hotfleet.stack.access.KeyFile;
+import io.hotfleet.stack.access.StackKey;
 import io.hotfleet.stack.process.Activity;
 import io.hotfleet.stack.process.PortPlan;
 import io.hotfleet.stack.process.ProcessMark;
@@ -91,6 +93,18 @@ class SupervisorTest {
         assertThat(status.healthy()).isTrue();
         assertThat(heldByTheSecond).isTrue();
         assertNothingRuns(members);
+    }
+
+    @Test
+    void theFirstStartAfterARestoreReplacesTheSigningKey() throws IOException {
+        StackKey key = new StackKey(home.prepare());
+        key.prepare();
+        String restored = key.read().get(KeyFile.SIGNING);
+        Files.writeString(home.folder().resolve("restore-id"), "january");
+
+        take();
+
+        assertThat(key.read().get(KeyFile.SIGNING)).isNotEqualTo(restored);
     }
 
     @Test

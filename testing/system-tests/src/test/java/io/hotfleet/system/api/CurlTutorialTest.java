@@ -35,7 +35,9 @@ class CurlTutorialTest {
         apis = Apis.of(SharedStack.CLI);
         String token = SharedStack.CLI.run("token", "--role", "operator").out().strip();
         requests = CurlTutorial.follow(
-                "docs/kubectl.md", folder, commands -> commands.startsWith("kubectl ") ? "TOKEN=" + token : withOwnAddresses(commands));
+                "docs/kubectl.md",
+                folder,
+                commands -> commands.startsWith("kubectl ") ? "TOKEN=" + token : withOwnAddresses(commands));
     }
 
     private static String withOwnAddresses(String commands) {

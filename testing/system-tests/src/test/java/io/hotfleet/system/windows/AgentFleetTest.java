@@ -48,8 +48,8 @@ class AgentFleetTest {
     @Test
     void serversAreEnrolledPatchedAndUpgradedAndStayConnected() throws IOException {
         List<Server> fresh = createFleet("contoso");
-        String fromTheGuide = AgentGuideTest.commands(AgentGuideTest.agentGuide())
-                .get(2);
+        String fromTheGuide =
+                AgentGuideTest.commands(AgentGuideTest.agentGuide()).get(2);
         assertThat(deploy("contoso", "--machines=" + SERVERS, fromTheGuide + " -ComputerName gone"))
                 .startsWith("gone Failed")
                 .endsWith("exit 2")
