@@ -137,6 +137,7 @@
                     <include>agent-windows/module/InventorySource.ps1</include>
                     <include>examples/fabrikam.yaml</include>
                     <include>examples/lab.yaml</include>
+                    <include>examples/one-server.yaml</include>
                     <include>examples/rules/*.yaml</include>
                     <include>examples/stress/*.yaml</include>
                     <include>examples/scenarios/*.yaml</include>
