@@ -1,5 +1,6 @@
 package io.hotfleet.domain.fleet;
 
+import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The part of a plan that concerns some machines. Their times remain those of the whole fleet's plan.
@@ -39,7 +41,8 @@ public final class PlanExcerpt {
                 plan.late() == null ? null : late(plan.late(), names),
                 plan.problems().stream().filter(one -> mayConcern(one, names)).toList(),
                 List.of(),
-                patchGroups);
+                patchGroups,
+                plan.outages().stream().filter(one -> involves(one, names)).toList());
     }
 
     private static UpdatePlan.Totals totals(int machines, List<Entry> entries) {
@@ -50,6 +53,11 @@ public final class PlanExcerpt {
                 timed.size(),
                 (int) timed.stream().filter(Entry::restart).count(),
                 (int) entries.stream().filter(entry -> entry.held() != null).count());
+    }
+
+    private static boolean involves(ApplicationOutage outage, Set<String> names) {
+        return Stream.concat(outage.causes().stream(), outage.interrupted().stream())
+                .anyMatch(names::contains);
     }
 
     /// A problem lists only its first machines.
