@@ -11,9 +11,9 @@ public enum InterruptionText implements MessageCode {
     DEPENDENT_AT_WORK(
             "the restart would interrupt {0}, which is being updated",
             "der Neustart würde {0} unterbrechen, der gerade aktualisiert wird"),
-    NEEDED_GOES_FIRST(
-            "{0} restarts first, because that interrupts this server",
-            "{0} startet zuerst neu, weil das diesen Server unterbricht"),
+    GOES_FIRST_IN_APPLICATION(
+            "{0} goes first, because one of the two servers needs the other",
+            "{0} ist zuerst an der Reihe, weil einer der beiden Server den anderen braucht"),
     NEEDED_NOT_BACK("{0} is not back from its restart", "{0} ist vom Neustart nicht zurück"),
     NEEDED_RECONNECTS("{0} reconnects first", "{0} verbindet sich zuerst neu"),
     PARTNER_RECONNECTS("{0} has its turn in {1}", "{0} ist in {1} an der Reihe"),

@@ -211,22 +211,20 @@ public final class UnitDecider {
                 (unit, member, later) -> fits(unit, member, command.restart(), later));
     }
 
-    /// Nobody yields to a machine that lets a needed server go first, because that one may be yielding too.
+    /// Nobody yields to a machine that lets another tier go first, because that one may be yielding too.
     private Optional<Member> readyToRestart(UnitSnapshot unit, long minute) {
         if (!(decideOutOfTurn(unit, minute) instanceof Act act)
                 || !act.command().restart()) {
             return Optional.empty();
         }
         Member member = unit.unit().member(act.command().machine());
-        return needTurns(act.command()).forLowerTier(unit, member, minute).isEmpty()
+        return needTurns(act.command()).forEarlier(unit, member, true, minute).isEmpty()
                 ? Optional.of(member)
                 : Optional.empty();
     }
 
-    private Optional<Member> readyApartFromNeeds(UnitSnapshot unit, long minute) {
-        return decideOutOfTurn(unit, minute) instanceof Act act && act.command().restart()
-                ? Optional.of(unit.unit().member(act.command().machine()))
-                : Optional.empty();
+    private Optional<Command> readyApartFromNeeds(UnitSnapshot unit, long minute) {
+        return decideOutOfTurn(unit, minute) instanceof Act act ? Optional.of(act.command()) : Optional.empty();
     }
 
     private boolean fitsRestart(UnitSnapshot unit, Member member, long minute) {

@@ -21,10 +21,17 @@ import org.jspecify.annotations.Nullable;
 /// They are never at work together. An interrupted server's checks would fail, and its agent would keep the command
 /// that stands in the way of reconnecting. Work that is overdue delays nobody, unless its agent is still at it.
 ///
-/// If both could begin, the lower tier goes first, so that the other one's own restart reconnects it. A server does not
-/// give its window away for that while the needed one waits for somebody else.
+/// If both could begin, the earlier ring goes first, because others may be waiting for its pilots. Within a ring the
+/// lower tier does, so that the other one's own restart reconnects it. A server does not give its window away for that
+/// while the first one waits for somebody else.
 @NullMarked
-public record NeedTurns(RestartRules rules, HostTurns.Readiness ready, HostTurns.Timing timing) {
+public record NeedTurns(RestartRules rules, Readiness ready, HostTurns.Timing timing) {
+
+    @FunctionalInterface
+    public interface Readiness {
+        /// The command that a unit would get at a minute if it did not have to take turns.
+        Optional<Command> of(UnitSnapshot unit, long minute);
+    }
 
     /// Nothing wakes a server if the one that it lets go first stops being ready because of a third.
     private static final int REVIEW_MINUTES = 15;
@@ -41,7 +48,7 @@ public record NeedTurns(RestartRules rules, HostTurns.Readiness ready, HostTurns
         Refusal busy = restart
                 ? busyNeighbour(rules, member.number(), Awaits.ANY_COMMAND, minute)
                 : restartingNeeded(rules, member.number(), minute);
-        return busy == null ? forLowerTier(own, member, minute) : Optional.of(busy.hold());
+        return busy == null ? forEarlier(own, member, restart, minute) : Optional.of(busy.hold());
     }
 
     /// The wait for a machine that this one would interrupt, or that interrupts it; null if there is none.
@@ -97,32 +104,58 @@ public record NeedTurns(RestartRules rules, HostTurns.Readiness ready, HostTurns
         return work.isUnderWay() ? Refusal.turn(reason, Minutes.NEVER, 0) : null;
     }
 
-    /// The wait for a server of a lower tier that is ready to restart; empty if there is none.
-    public Optional<Hold> forLowerTier(UnitSnapshot own, Member member, long minute) {
+    /// The wait for a server that comes first and is ready; empty if there is none.
+    public Optional<Hold> forEarlier(UnitSnapshot own, Member member, boolean restart, long minute) {
         Needs needs = rules.related().dependencies().needs();
+        int ring = own.unit().ring();
         for (Place other : needs.interrupters(member.number())) {
             UnitSnapshot unit = rules.related().units().unit(other.unit());
-            boolean isEarlier = needs.tier(other.machine()) < needs.tier(member.number())
-                    && other.unit() != own.unit().number()
-                    && unit.state().open() == null
-                    && unit.state().deferrals() == 0;
-            Member first = isEarlier ? ready.of(unit, minute).orElse(null) : null;
-            if (first == null || first.number() != other.machine()) {
-                continue;
+            boolean isLower = needs.tier(other.machine()) < needs.tier(member.number());
+            boolean isEarlier = unit.unit().ring() < ring || (unit.unit().ring() == ring && isLower);
+            Optional<Hold> wait = isEarlier
+                    ? readyCommand(unit, other, own, minute)
+                            .filter(Command::restart)
+                            .flatMap(command -> yieldTo(unit, command, own, member, minute))
+                    : Optional.empty();
+            if (wait.isPresent()) {
+                return wait;
             }
-            long until = precedence(unit, own, member, minute);
-            if (until > minute) {
-                return Optional.of(
-                        new Hold(until, WaitCode.RELATED_MACHINE, InterruptionText.NEEDED_GOES_FIRST.of(first.name())));
+        }
+        for (Needs.Interrupted other :
+                restart && ring > 0 ? needs.interruptedBy(member.number()) : List.<Needs.Interrupted>of()) {
+            UnitSnapshot unit = rules.related().units().unit(other.server().unit());
+            Optional<Hold> wait = unit.unit().ring() < ring
+                    ? readyCommand(unit, other.server(), own, minute)
+                            .flatMap(command -> yieldTo(unit, command, own, member, minute))
+                    : Optional.empty();
+            if (wait.isPresent()) {
+                return wait;
             }
         }
         return Optional.empty();
     }
 
-    private long precedence(UnitSnapshot needed, UnitSnapshot own, Member member, long minute) {
-        if (needed.state().next() <= minute && !isBusyElsewhere(needed, minute)) {
-            return minute + 1;
-        }
+    /// A server that has given a command back for trouble of its own comes before nobody.
+    private Optional<Command> readyCommand(UnitSnapshot unit, Place server, UnitSnapshot own, long minute) {
+        boolean mayBegin = server.unit() != own.unit().number()
+                && unit.state().open() == null
+                && unit.state().deferrals() == 0;
+        return mayBegin
+                ? ready.of(unit, minute).filter(command -> command.machine() == server.machine())
+                : Optional.empty();
+    }
+
+    private Optional<Hold> yieldTo(UnitSnapshot first, Command command, UnitSnapshot own, Member member, long minute) {
+        long until = first.state().next() <= minute && !isBusyElsewhere(first, command, minute)
+                ? minute + 1
+                : review(own, member, minute);
+        Message reason = InterruptionText.GOES_FIRST_IN_APPLICATION.of(
+                first.unit().member(command.machine()).name());
+        return until > minute ? Optional.of(new Hold(until, WaitCode.RELATED_MACHINE, reason)) : Optional.empty();
+    }
+
+    /// Until when a server can wait without losing its window; this minute if it cannot.
+    private long review(UnitSnapshot own, Member member, long minute) {
         Assumptions assumed = rules.fleet().assumptions();
         long restart = Minutes.notBefore(assumed.longestSeconds(assumed.cumulativeInstall(), true, 0));
         // On a fixed grid, so that deciding the unit again does not postpone its review.
@@ -130,9 +163,8 @@ public record NeedTurns(RestartRules rules, HostTurns.Readiness ready, HostTurns
         return timing.fits(own, member, review + restart) ? review : minute;
     }
 
-    private boolean isBusyElsewhere(UnitSnapshot needed, long minute) {
-        Member first = ready.of(needed, minute).orElseThrow();
-        RestartCheck check = new RestartCheck(rules, needed, first, minute);
-        return check.busyPartner() != null || check.turnOfHost() != null;
+    private boolean isBusyElsewhere(UnitSnapshot unit, Command command, long minute) {
+        RestartCheck check = new RestartCheck(rules, unit, unit.unit().member(command.machine()), minute);
+        return command.restart() && (check.busyPartner() != null || check.turnOfHost() != null);
     }
 }

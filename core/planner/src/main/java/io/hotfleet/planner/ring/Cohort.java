@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param nodes of each unit
 /// @param roles the clustered roles that a node moves, on average
-/// @param queue how many turns the machines of its group take that share its batch and window
+/// @param queue how many turns the machines of its group take that share its batch and window, together with the other
+///     tiers of its application
 /// @param group how many that whole group would take; 0 without one
 /// @param leads whether no earlier ring or batch has a machine of that group, so that its first one soaks for the rest
 /// @param after the entries of the order for which it waits, and `before` those that wait for it
@@ -151,6 +152,12 @@ record Cohort(
                                 own.group, turns(group, group.machines().size()));
                     }));
         }
+        TierTurns.of(
+                        topology,
+                        unit -> Math.max(
+                                of.apply(unit).queue,
+                                topology.unit(unit).members().size()))
+                .forEach((unit, turns) -> of.apply(unit).queue = turns);
         IdentityHashMap<List<Integer>, Integer> entries = new IdentityHashMap<>();
         for (int machine : topology.machinesOf(dependencies.units())) {
             for (List<Integer> firsts : dependencies.firsts(machine)) {

@@ -100,6 +100,12 @@ record Workload(
                 }
             }
         }
+        TierTurns.of(
+                        topology,
+                        unit -> Math.max(
+                                byUnit.getOrDefault(unit, Turns.ONE).count,
+                                topology.unit(unit).members().size()))
+                .forEach((unit, turns) -> byUnit.merge(unit, new Turns(turns, 0), Turns::max));
         return byUnit;
     }
 

@@ -452,7 +452,8 @@ final class LiveDecisions {
                         && obstacle.message().is(WaitText.RESTARTS_FIRST);
                 // A free place wakes a waiting unit only at the end of the round.
                 boolean awaitsPlace = obstacle != null && obstacle.code() == WaitCode.SLOT_LIMIT;
-                boolean awaitsNeeded = obstacle != null && obstacle.message().is(InterruptionText.NEEDED_GOES_FIRST);
+                boolean awaitsNeeded =
+                        obstacle != null && obstacle.message().is(InterruptionText.GOES_FIRST_IN_APPLICATION);
                 if (!yields && !awaitsPlace && !awaitsNeeded) {
                     asleep.put(unit.number(), state);
                 }

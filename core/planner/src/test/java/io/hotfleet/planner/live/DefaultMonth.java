@@ -1,8 +1,10 @@
 package io.hotfleet.planner.live;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.application.ApplicationEntry;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
@@ -50,6 +52,7 @@ final class DefaultMonth extends FleetStory {
     private final boolean isSlow;
     private final NavigableMap<Long, List<Runnable>> agenda = new TreeMap<>();
     private final Set<Long> begun = new HashSet<>();
+    private final Map<String, String> applicationOf = new HashMap<>();
 
     DefaultMonth(long seed, Policy policy) {
         random = new Random(seed * 7_919);
@@ -76,23 +79,47 @@ final class DefaultMonth extends FleetStory {
     }
 
     private void add(String prefix, int count) {
-        int kind = random.nextInt(3);
+        int kind = random.nextInt(4);
         switch (kind) {
             case 0 -> cluster(prefix, count);
             case 1 -> group(prefix, count);
+            case 3 -> tiers(prefix, count);
             default -> servers(prefix, count);
         }
         log.add("%s: %d in %s, %s, %s"
                 .formatted(
                         prefix,
                         count,
-                        List.of("a cluster", "a group", "no group").get(kind),
+                        List.of("a cluster", "a group", "no group", "tiers").get(kind),
                         roles,
                         window == null ? "any time" : window.text()));
         for (String name : names(prefix, count)) {
             windows.put(name, window);
             turns.put(name, kind == 2 ? 1 : count);
         }
+    }
+
+    /// Each server needs the one before it.
+    private void tiers(String prefix, int count) {
+        servers(prefix, count);
+        Policy policy = fleet.model().plan().definition().policy();
+        List<ApplicationEntry> entries = new ArrayList<>(policy.allApplications());
+        for (int tier = 2; tier <= count; tier++) {
+            entries.add(new ApplicationEntry(prefix, List.of(prefix + "-" + tier), List.of(prefix + "-" + (tier - 1))));
+        }
+        fleet.setPolicy(policy.with(PolicySetting.APPLICATIONS, entries));
+        names(prefix, count).forEach(name -> applicationOf.put(name, prefix));
+    }
+
+    /// The machines that were commanded. Tiers are only counted: if their window is too short for all of them, the
+    /// choice of the pilot decides which one is left.
+    List<String> placesUsed() {
+        Map<String, Integer> counts = new HashMap<>();
+        return commanded.keySet().stream()
+                .map(name -> applicationOf.containsKey(name)
+                        ? applicationOf.get(name) + " turn " + counts.merge(applicationOf.get(name), 1, Integer::sum)
+                        : name)
+                .toList();
     }
 
     /// @param crashes whether the update crashes every machine soon after its installation

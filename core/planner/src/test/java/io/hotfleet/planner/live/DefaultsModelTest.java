@@ -23,9 +23,7 @@ class DefaultsModelTest {
             DefaultMonth plain = new DefaultMonth(seed, FleetStory.policy()).run(false);
             DefaultMonth careful = new DefaultMonth(seed, Policy.DEFAULT).run(false);
 
-            assertThat(careful.commanded.keySet())
-                    .as(() -> story(seed, careful))
-                    .containsAll(plain.commanded.keySet());
+            assertThat(careful.placesUsed()).as(() -> story(seed, careful)).containsAll(plain.placesUsed());
         });
     }
 
