@@ -136,7 +136,8 @@ public final class UnitDecider {
             return decision;
         }
         Command command = act.command();
-        TurnOrder order = new TurnOrder(rules.related().dependencies(), new MissedWindows(selector));
+        TurnOrder order =
+                new TurnOrder(rules.related().dependencies(), new MissedWindows(selector), policy.hasDefaultRings());
         Optional<Hold> wait = command.restart()
                 ? new PartnerTurns(rules, order, this::readyToRestart)
                         .turn(unit, unit.unit().member(command.machine()), minute)

@@ -9,10 +9,11 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// 1. One whose update lacks only its restart.
 /// 2. One that has missed its last window, so that nobody is last for ever.
-/// 3. The one with the longer chain of machines that wait for it.
-/// 4. See [RelatedMachines#BY_TURN]. Without an order in the policy, that already puts the second kind first.
+/// 3. A default pilot. Its partners compete with it only if no soak fits, but the rest of the fleet still waits for it.
+/// 4. The one with the longer chain of machines that wait for it.
+/// 5. See [RelatedMachines#BY_TURN]. Without an order in the policy, that already puts the second kind first.
 @NullMarked
-public record TurnOrder(Dependencies dependencies, Lateness lateness) {
+public record TurnOrder(Dependencies dependencies, Lateness lateness, boolean hasDefaultRings) {
     @FunctionalInterface
     public interface Lateness {
         /// Whether the unit lacks an update that it could have had in an earlier window.
@@ -30,6 +31,9 @@ public record TurnOrder(Dependencies dependencies, Lateness lateness) {
         int order = Boolean.compare(owesRestart(other), owesRestart(one));
         if (order == 0 && dependencies.hasOrder()) {
             order = Boolean.compare(lateness.hasMissedWindow(other, minute), lateness.hasMissedWindow(one, minute));
+        }
+        if (order == 0 && hasDefaultRings) {
+            order = Integer.compare(one.unit().ring(), other.unit().ring());
         }
         if (order == 0) {
             order = Integer.compare(

@@ -52,7 +52,7 @@ final class DefaultMonth extends FleetStory {
     private final boolean isSlow;
     private final NavigableMap<Long, List<Runnable>> agenda = new TreeMap<>();
     private final Set<Long> begun = new HashSet<>();
-    private final Map<String, String> applicationOf = new HashMap<>();
+    private final Map<String, String> partOf = new HashMap<>();
 
     DefaultMonth(long seed, Policy policy) {
         random = new Random(seed * 7_919);
@@ -96,6 +96,9 @@ final class DefaultMonth extends FleetStory {
         for (String name : names(prefix, count)) {
             windows.put(name, window);
             turns.put(name, kind == 2 ? 1 : count);
+            if (kind == 1 || kind == 3) {
+                partOf.put(name, prefix);
+            }
         }
     }
 
@@ -108,16 +111,15 @@ final class DefaultMonth extends FleetStory {
             entries.add(new ApplicationEntry(prefix, List.of(prefix + "-" + tier), List.of(prefix + "-" + (tier - 1))));
         }
         fleet.setPolicy(policy.with(PolicySetting.APPLICATIONS, entries));
-        names(prefix, count).forEach(name -> applicationOf.put(name, prefix));
     }
 
-    /// The machines that were commanded. Tiers are only counted: if their window is too short for all of them, the
-    /// choice of the pilot decides which one is left.
+    /// The machines that were commanded. Members of a group and tiers are only counted: if their window is too short
+    /// for all of them, the choice of the pilot decides which one is left.
     List<String> placesUsed() {
         Map<String, Integer> counts = new HashMap<>();
         return commanded.keySet().stream()
-                .map(name -> applicationOf.containsKey(name)
-                        ? applicationOf.get(name) + " turn " + counts.merge(applicationOf.get(name), 1, Integer::sum)
+                .map(name -> partOf.containsKey(name)
+                        ? partOf.get(name) + " turn " + counts.merge(partOf.get(name), 1, Integer::sum)
                         : name)
                 .toList();
     }
