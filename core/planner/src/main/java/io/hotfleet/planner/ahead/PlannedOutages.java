@@ -10,9 +10,9 @@ import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.outage.ApplicationLayout;
 import io.hotfleet.planner.outage.ApplicationOutages;
-import io.hotfleet.planner.outage.Interruption;
 import io.hotfleet.planner.outage.Recovery;
 import io.hotfleet.planner.outage.ServerHistory;
+import io.hotfleet.planner.outage.UnmetNeed;
 import io.hotfleet.planner.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,9 +66,9 @@ final class PlannedOutages {
         return found;
     }
 
-    private List<Diagnostic> byCause(DiagnosticCode code, Predicate<Interruption> which) {
+    private List<Diagnostic> byCause(DiagnosticCode code, Predicate<UnmetNeed> which) {
         Map<String, Set<String>> servers = new TreeMap<>();
-        for (Interruption interruption : counted.interruptions()) {
+        for (UnmetNeed interruption : counted.interruptions()) {
             if (which.test(interruption)) {
                 interruption.causes().forEach(cause -> servers.computeIfAbsent(cause, absent -> new TreeSet<>())
                         .add(interruption.server()));
@@ -80,11 +80,11 @@ final class PlannedOutages {
     }
 
     /// The plan does not know the rest of a night in which it ends.
-    private boolean isLeftInterrupted(Interruption interruption) {
-        return !interruption.isRenewedThatNight() && interruption.to() + Interruption.NIGHT_MINUTES <= until;
+    private boolean isLeftInterrupted(UnmetNeed interruption) {
+        return !interruption.isRenewedThatNight() && interruption.to() + UnmetNeed.NIGHT_MINUTES <= until;
     }
 
-    private boolean isOutsideWindow(Interruption interruption) {
+    private boolean isOutsideWindow(UnmetNeed interruption) {
         MaintenanceWindow window = topology.window(topology.unitNumberOf(number(interruption.server())));
         if (window == null) {
             return false;

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /// Turns the downtimes of servers into the outages of applications.
 ///
-/// - A server is out of service while it is down, and from an [Interruption] until its [Recovery].
+/// - A server is out of service while it is down, and from an [UnmetNeed] until its [Recovery].
 /// - A group is out of service while too few of its members are in service, and a cluster also without its quorum.
 /// - A server is interrupted while a server, cluster or group that it needs is out of service.
 /// - An application has an outage while one of its single servers, clusters or groups is out of service.
@@ -37,7 +37,7 @@ public final class ApplicationOutages {
     private final Map<String, Server> servers = new HashMap<>();
     private final Map<String, List<Gap>> gapsByServer = new HashMap<>();
     private final Map<Integer, List<Gap>> gapsByPart = new HashMap<>();
-    private final Map<String, List<Interruption>> interruptionsByServer = new HashMap<>();
+    private final Map<String, List<UnmetNeed>> interruptionsByServer = new HashMap<>();
     private final long start;
     private final long end;
 
@@ -78,7 +78,7 @@ public final class ApplicationOutages {
     }
 
     /// Also those of servers without an application, by server and then in order of time.
-    public List<Interruption> interruptions() {
+    public List<UnmetNeed> interruptions() {
         return layout.servers().stream()
                 .flatMap(server -> interruptionsOf(server.name()).stream())
                 .toList();
@@ -95,7 +95,7 @@ public final class ApplicationOutages {
         gaps.forEach(gap -> byEnd.put(gap.to(), gap));
         Map<Long, Set<String>> interruptedByStart = new HashMap<>();
         for (Server server : members) {
-            for (Interruption interruption : interruptionsOf(server.name())) {
+            for (UnmetNeed interruption : interruptionsOf(server.name())) {
                 for (Gap gap : byEnd.tailMap(interruption.from(), false).values()) {
                     if (gap.from() >= interruption.to()) {
                         break;
@@ -116,7 +116,7 @@ public final class ApplicationOutages {
                 .toList();
     }
 
-    private List<Interruption> interruptionsOf(String server) {
+    private List<UnmetNeed> interruptionsOf(String server) {
         gapsOfServer(server);
         return interruptionsByServer.getOrDefault(server, List.of());
     }
@@ -176,14 +176,14 @@ public final class ApplicationOutages {
                 .flatMap(part -> gapsOfPart(part).stream())
                 .toList());
         NavigableSet<Long> renewals = renewals(name, lacking);
-        List<Interruption> interruptions = new ArrayList<>();
+        List<UnmetNeed> interruptions = new ArrayList<>();
         List<Gap> gaps = new ArrayList<>(down);
         for (Gap gap : lacking) {
             boolean startsAfterwards = down.stream()
                     .anyMatch(own -> own.covers(gap) && history.starts(name).contains(own.to()));
             if (!startsAfterwards) {
                 long renewed = Objects.requireNonNullElse(renewals.ceiling(gap.to()), Minutes.NEVER);
-                Interruption interruption = new Interruption(name, gap.causes(), gap.from(), gap.to(), renewed);
+                UnmetNeed interruption = new UnmetNeed(name, gap.causes(), gap.from(), gap.to(), renewed);
                 interruptions.add(interruption);
                 gaps.add(gap.until(recovery.apply(name).minuteAfter(interruption)));
             }

@@ -10,7 +10,7 @@ public enum Recovery {
     /// Only with its next restart or reconnect script.
     NEVER_BY_ITSELF;
 
-    long minuteAfter(Interruption interruption) {
+    long minuteAfter(UnmetNeed interruption) {
         return switch (this) {
             case BY_ITSELF -> interruption.to();
             case WITH_SCRIPT -> interruption.isRenewedThatNight() ? interruption.renewed() : interruption.to();

@@ -56,8 +56,8 @@ public final class ApplicationChange {
 
     /// @param roster the members after the change
     /// @param retired further machines that may be named
-    /// @throws InvalidInput if a new value has an unknown name, a new need is part of a cycle, or a chain is too
-    // long
+    /// @throws InvalidInput if a new value has an unknown name, a new need is part of a cycle, or a chain is
+    ///     too long
     static void requireValid(Policy before, Policy after, Roster roster, Set<String> retired, String where) {
         if (before.allApplications().equals(after.allApplications())) {
             return;

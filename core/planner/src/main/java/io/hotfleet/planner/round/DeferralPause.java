@@ -3,6 +3,7 @@ package io.hotfleet.planner.round;
 import io.hotfleet.planner.decision.UnitDecider;
 import io.hotfleet.planner.intake.NotOffered;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.Interruption;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Node;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.NullMarked;
 /// Keeps the pause after a deferral when its unit is woken. Most wakes concern the whole fleet, and say nothing about
 /// the cause of one machine's deferral.
 ///
-/// The pause ends early if the unit has reported since, if an operator has requested work, or if the unit would now do
-/// anything but repeat the deferred installation.
+/// The pause ends early if the unit has reported since, if an operator has requested work, if a reconnection is owed,
+/// or if the unit would now do anything but repeat the deferred installation.
 @NullMarked
 record DeferralPause(UnitDecider planner, Patience patience, long minute) {
     /// When the pause of a woken unit ends; empty if the unit is to be decided now.
@@ -26,7 +27,7 @@ record DeferralPause(UnitDecider planner, Patience patience, long minute) {
         UnitState state = unit.state();
         if (state.deferrals() == 0
                 || state.open() != null
-                || unit.nodes().stream().anyMatch(node -> node.marks().hasRequest())) {
+                || unit.nodes().stream().anyMatch(DeferralPause::hasUrgentWork)) {
             return OptionalLong.empty();
         }
         for (Node node : unit.nodes()) {
@@ -40,6 +41,10 @@ record DeferralPause(UnitDecider planner, Patience patience, long minute) {
             }
         }
         return OptionalLong.empty();
+    }
+
+    private static boolean hasUrgentWork(Node node) {
+        return node.marks().hasRequest() || Interruption.anyIs(Interruption.State.OWED, node.marks());
     }
 
     private static boolean lacksOffer(Marks marks, Mark.Deferrals series, Mark.Event deferred) {

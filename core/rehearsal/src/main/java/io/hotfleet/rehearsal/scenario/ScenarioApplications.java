@@ -5,9 +5,9 @@ import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.outage.ApplicationLayout;
 import io.hotfleet.planner.outage.ApplicationOutages;
-import io.hotfleet.planner.outage.Interruption;
 import io.hotfleet.planner.outage.Recovery;
 import io.hotfleet.planner.outage.ServerHistory;
+import io.hotfleet.planner.outage.UnmetNeed;
 import io.hotfleet.report.scenario.ClusterTimeline.Loss;
 import java.util.HashMap;
 import java.util.List;
@@ -70,7 +70,7 @@ final class ScenarioApplications {
 
     /// The interruptions that have left a server running without its connection beyond that night. One that lasts until
     /// the end is not among them, because there was nothing to reconnect to.
-    Stream<Interruption> notReconnected() {
+    Stream<UnmetNeed> notReconnected() {
         return counted.interruptions().stream()
                 .filter(one -> fragile.containsKey(one.server()) && !one.isRenewedThatNight())
                 .filter(one -> one.to() < Minutes.of(terms.end()))
@@ -79,7 +79,7 @@ final class ScenarioApplications {
                         .isEmpty());
     }
 
-    String applicationOf(Interruption notReconnected) {
+    String applicationOf(UnmetNeed notReconnected) {
         return Objects.requireNonNull(fragile.get(notReconnected.server()));
     }
 }

@@ -12,7 +12,7 @@ import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.ahead.MissingUpdate;
 import io.hotfleet.planner.cluster.Outage;
-import io.hotfleet.planner.outage.Interruption;
+import io.hotfleet.planner.outage.UnmetNeed;
 import io.hotfleet.rehearsal.scenario.ScenarioOutages.ServiceOutage;
 import io.hotfleet.rehearsal.scenario.ScenarioTerms.Member;
 import io.hotfleet.report.scenario.ClusterTimeline;
@@ -213,7 +213,7 @@ public final class ScenarioJudge {
         return new Incident(outage.from(), outage.causes(), outage.minutes(), text);
     }
 
-    private Incident notReconnected(Interruption interruption) {
+    private Incident notReconnected(UnmetNeed interruption) {
         Instant at = Minutes.instant(interruption.from());
         Message text = ApplicationOutageText.SCENARIO_NOT_RECONNECTED.of(
                 interruption.server(),

@@ -9,7 +9,7 @@ import java.util.Set;
 /// @param causes the machines whose downtime is behind it, in order of name
 /// @param to when everything that it needs serves again
 /// @param renewed when it has next restarted or run its reconnect script; [Minutes#NEVER] if it never does
-public record Interruption(String server, Set<String> causes, long from, long to, long renewed) {
+public record UnmetNeed(String server, Set<String> causes, long from, long to, long renewed) {
 
     /// A restart or reconnect script belongs to the same night if it follows within this time.
     public static final long NIGHT_MINUTES = Duration.ofHours(12).toMinutes();
