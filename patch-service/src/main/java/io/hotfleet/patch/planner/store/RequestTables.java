@@ -135,7 +135,9 @@ public record RequestTables(Transaction transaction, int fleet) implements Reque
                     String[] machines =
                             same.stream().map(RequestStore.Ending::machine).toArray(String[]::new);
                     transaction.write(END, fleet, key.getKey(), key.getValue().name(), machines);
-                    new FleetRecords(transaction, fleet).requestEnded(key.getKey(), machines);
+                    if (key.getValue() != RequestState.EXPIRED) {
+                        new FleetRecords(transaction, fleet).requestEnded(key.getKey(), machines);
+                    }
                 });
     }
 
