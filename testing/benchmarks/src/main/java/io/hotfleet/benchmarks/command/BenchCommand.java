@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
             "estate     measures nothing, but prints the fleet file of the estate for one size and a seed",
             "apply      hotfleet apply of an estate (10k machines), and a repeat without changes. Verifies the fleet",
             "simulate   hotfleet simulate of a baseline month in clusters of four (4 and 1k machines). Verifies the verdict",
+            "needs      hotfleet plan of applications with three tiers (10k machines), with and without needs: processor time and ratio. Verifies the restarts",
             "inventory  check of Resource Graph exports with 4 KiB per machine: time, rate and memory. Verifies the verdicts",
             "import     hotfleet import of generated 8 MB documents of MSRC and CISA in each form: time and memory. Verifies the stored CVEs",
             "kernel     the engine of rehearse on stand-alone machines, with one thread and with several, which must give the"
@@ -70,7 +71,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "WHAT",
             defaultValue = "commands",
             description =
-                    "commands (default), rehearsal, apply, simulate, inventory, import, kernel, jmh, start, failover, floods, health, idle, live, monthly, reports, slots, crashes or estate")
+                    "commands (default), rehearsal, apply, simulate, needs, inventory, import, kernel, jmh, start, failover, floods, health, idle, live, monthly, reports, slots, crashes or estate")
     private String what;
 
     @Option(
@@ -121,8 +122,9 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--runs",
             defaultValue = "5",
-            description = "how often start runs each service, and commands runs each job for up to a minute (default:"
-                    + " ${DEFAULT-VALUE})")
+            description =
+                    "how often start runs each service, needs runs each plan, and commands runs each job for up to a minute (default:"
+                            + " ${DEFAULT-VALUE})")
     private int runs;
 
     @Option(
@@ -202,6 +204,7 @@ public final class BenchCommand implements Callable<Integer> {
             case "estate" -> estate(Sizes.ESTATE.read(sizes == null ? List.of("10k") : sizes));
             case "apply" -> apply(Sizes.ESTATE.read(sizes == null ? List.of("10k") : sizes));
             case "simulate" -> SimulateBench.run(Sizes.REHEARSAL.read(sizes == null ? List.of("4", "1k") : sizes));
+            case "needs" -> needs(Sizes.ESTATE.read(sizes == null ? List.of("10k") : sizes));
             case "inventory" -> inventory(Sizes.INVENTORY.read(sizes == null ? INVENTORY_SIZES : sizes));
             case "import" -> ImportBench.run(name -> checkout(Home.current().checkout(), name)) ? 0 : 1;
             case "kernel" -> kernel(Sizes.KERNEL.read(sizes == null ? KERNEL_SIZES : sizes));
@@ -220,7 +223,7 @@ public final class BenchCommand implements Callable<Integer> {
             case "floods" -> new BenchmarkProcess(Home.current()).floods();
             default ->
                 throw Failure.badInput(
-                        ("'%s' is not a benchmark; choose from: commands, rehearsal, apply, simulate, inventory, import, kernel, jmh,"
+                        ("'%s' is not a benchmark; choose from: commands, rehearsal, apply, simulate, needs, inventory, import, kernel, jmh,"
                                         + " start, reports, crashes, failover, floods, slots, health, idle, live, monthly, months, estate")
                                 .formatted(what));
         };
@@ -307,6 +310,12 @@ public final class BenchCommand implements Callable<Integer> {
         }
         int promised = json || alone ? 0 : new PromisesBench(Home.current()).run();
         return right ? promised : 1;
+    }
+
+    private int needs(List<Integer> servers) {
+        try (Checkout own = checkout(Home.current().checkout(), "own")) {
+            return new NeedsBench(own, runs).run(servers) ? 0 : 1;
+        }
     }
 
     private static Checkout checkout(Path root, String name) {

@@ -166,12 +166,38 @@ class GeneratedScenariosTest {
         assertThat(verdict.at("/figures/quorumLosses").asInt()).isEqualTo(1);
     }
 
+    /// Only the database restarts. The members of the group take turns, and one of them is offline meanwhile.
+    @Test
+    void theyAgreeOnAnApplicationThatNeedsItsReconnectScripts() {
+        JsonNode verdict = assertAgreement("""
+                fleet: generated
+                defaults: {kb: up-to-date, window: "saturday 20:00-02:00 UTC"}
+                servers:
+                  - {name: db, application: erp, product: windows-server-2022, edition: standard}
+                  - {name: "app-[1-3]", application: erp, needs: [db]}
+                  - {name: web, application: erp, needs: [app]}
+                  - {name: bi, application: bi, needs: [db]}
+                neverTogether: [{name: app, machines: ["app-[1-3]"]}]
+                events: [{whenRestarting: db, for: 3h, machine: app-3, offline: true}]
+                scenario: {from: 2026-11, doesNotReconnect: [erp, bi], reconnectScripts: ["app-[1-3]", web]}
+                """);
+
+        assertThat(verdict.path("story")
+                        .valueStream()
+                        .filter(event -> event.path("kind").asText().equals("RECONNECT")))
+                .extracting(event -> event.at("/machines/0").asText())
+                .startsWith("app-1", "app-2", "web");
+        assertThat(verdict.path("failures"))
+                .extracting(failure -> failure.at("/machines/0").asText())
+                .containsExactly("bi");
+    }
+
     private JsonNode assertAgreement(String file) {
         Path written = Simulation.write(folder, file);
         JsonNode verdict = Simulation.verdict(written);
         JsonNode inMemory =
                 Json.parse(Simulation.run(written, "--in-memory", "--json", "-").out());
-        for (String part : List.of("passed", "figures", "clusters", "story")) {
+        for (String part : List.of("passed", "figures", "clusters", "story", "outages")) {
             assertThat(inMemory.path(part)).as(file).isEqualTo(verdict.path(part));
         }
         if (file.contains("partition")) {
