@@ -3,6 +3,7 @@ package io.hotfleet.cli.command;
 import io.hotfleet.access.Caller;
 import io.hotfleet.access.Role;
 import io.hotfleet.access.Share;
+import io.hotfleet.domain.fleet.UpdateStep;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
@@ -99,6 +100,12 @@ final class TokenCommand implements Callable<Integer> {
                     "with --role node: a machine that the token may report for, or a prefix such as 'web-*'; repeatable (default: all)")
     private Set<String> machines;
 
+    @Option(
+            names = "--step",
+            paramLabel = "NAME",
+            description = "with --role step: the step that the token may fetch and answer")
+    private String step;
+
     @Option(names = "--rotate-key", description = "sign with a new key from now on; tokens of earlier keys stay valid")
     private boolean rotate;
 
@@ -163,7 +170,8 @@ final class TokenCommand implements Callable<Integer> {
     }
 
     private String link() {
-        for (String other : List.of("--days", "--list", "--machine", "--revoke", "--rotate-key", "--retire-keys")) {
+        for (String other :
+                List.of("--days", "--list", "--machine", "--step", "--revoke", "--rotate-key", "--retire-keys")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(other)) {
                 throw Failure.badInput("--link cannot be combined with " + other);
             }
@@ -190,8 +198,15 @@ final class TokenCommand implements Callable<Integer> {
             throw Failure.badInput(
                     "--machine requires --role node and no other role, because other roles apply to whole fleets");
         }
+        if (step == null ? roles.contains(Role.STEP) : !roles.equals(Set.of(Role.STEP))) {
+            throw Failure.badInput("a step's token needs both --role step and --step NAME, and no other role");
+        }
+        if (step != null && !UpdateStep.NAME.matcher(step).matches()) {
+            throw Failure.badInput("--step must be %s, not '%s'".formatted(UpdateStep.NAME_ACCEPTED, step));
+        }
         Share share = machines == null ? Share.WHOLE : new Share(machines);
-        return new Caller(name == null ? AccessLog.shellUser() : name, roles, fleets, share, Optional.empty());
+        return new Caller(name == null ? AccessLog.shellUser() : name, roles, fleets, share, Optional.empty())
+                .withSteps(step == null ? Set.of() : Set.of(step));
     }
 
     private static void print(List<IssuedToken> tokens) {

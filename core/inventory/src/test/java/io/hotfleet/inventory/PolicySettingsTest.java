@@ -266,6 +266,10 @@ class PolicySettingsTest {
                         "{leaveOut: [auto], rings: [{group: a, ring: b}]}",
                         "{leaveOut:[auto],rings:[{group:a,ring:b}]}");
             case SettingType.Texts texts -> Map.of("[" + texts.example() + "]", "[" + texts.example() + "]");
+            case SettingType.Steps() ->
+                Map.of(
+                        "[{name: backup}, {name: snapshot, roles: [DC], takes: 2m, keep: 2d, ifUnanswered: continue}]",
+                        "[{name:backup,takesMinutes:1,keepMinutes:0,ifUnanswered:wait},{name:snapshot,roles:[domain-controller],takesMinutes:2,keepMinutes:2880,ifUnanswered:continue}]");
             case SettingType.Checks() ->
                 Map.of(
                         "[{name: ldap, role: DC, tcp: 389}, {name: shop, http: 'https://shop/up', status: 401}]",

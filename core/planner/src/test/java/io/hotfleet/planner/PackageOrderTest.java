@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class PackageOrderTest {
     private static final List<String> ORDER = List.of("""
  policy entitlement machine wait cluster unit topology outage ring restart selection decision intake rollout
- state summary progress problem slot action month registry round memory simulation ahead""".split("\\s"));
+ state summary progress problem slot step action month registry round memory simulation ahead""".split("\\s"));
 
     private static final JavaClasses ENGINE = new ClassFileImporter().importPath("target/classes");
 

@@ -12,13 +12,15 @@ import java.util.stream.Collectors;
 /// @param share whose reports it writes, and whose commands it reads
 /// @param boundTo the thumbprint of the key that has to sign each request; nothing for a bearer token
 /// @param fleetsByRole empty if each role applies to all of `fleets`. Otherwise see [#actingAs]
+/// @param steps those that it may fetch and answer with the role [Role#STEP]
 public record Caller(
         String subject,
         Set<Role> roles,
         Set<String> fleets,
         Share share,
         Optional<String> boundTo,
-        Map<Role, Set<String>> fleetsByRole) {
+        Map<Role, Set<String>> fleetsByRole,
+        Set<String> steps) {
     /// In place of names: every fleet, those that are yet to come included.
     public static final String ALL_FLEETS = "*";
 
@@ -26,6 +28,17 @@ public record Caller(
         roles = Set.copyOf(roles);
         fleets = Set.copyOf(fleets);
         fleetsByRole = Map.copyOf(fleetsByRole);
+        steps = Set.copyOf(steps);
+    }
+
+    public Caller(
+            String subject,
+            Set<Role> roles,
+            Set<String> fleets,
+            Share share,
+            Optional<String> boundTo,
+            Map<Role, Set<String>> fleetsByRole) {
+        this(subject, roles, fleets, share, boundTo, fleetsByRole, Set.of());
     }
 
     public Caller(String subject, Set<Role> roles, Set<String> fleets, Share share, Optional<String> boundTo) {
@@ -45,6 +58,15 @@ public record Caller(
                 Set.of(fleet),
                 new Share(Set.of(machine)),
                 Optional.of(thumbprint));
+    }
+
+    /// The script of one step.
+    public static Caller step(String subject, String fleet, String step) {
+        return new Caller(subject, Set.of(Role.STEP), Set.of(fleet)).withSteps(Set.of(step));
+    }
+
+    public Caller withSteps(Set<String> names) {
+        return new Caller(subject, roles, fleets, share, boundTo, fleetsByRole, names);
     }
 
     /// A service that calls another.
@@ -73,6 +95,11 @@ public record Caller(
 
     public boolean has(Role needed) {
         return roles.stream().anyMatch(role -> role.includes(needed));
+    }
+
+    /// Whether it is the script of other steps only. An operator may work on every step, because it may also skip one.
+    public boolean isOfOtherSteps(String step) {
+        return roles.contains(Role.STEP) && !has(Role.OPERATOR) && !steps.contains(step);
     }
 
     public boolean seesAll() {

@@ -13,6 +13,7 @@ import org.jose4j.jwt.MalformedClaimException;
 /// What an issuer's word is good for: the caller that a token of it stands for.
 sealed interface ClaimMapping permits ClaimMapping.AsClaimed, ClaimMapping.OneNode, ClaimMapping.Accounts, Grants {
     String MACHINES = "machines";
+    String STEPS = "steps";
 
     /// @throws TokenRefused if the issuer may not say that
     Caller caller(JwtClaims claims) throws MalformedClaimException;
@@ -29,7 +30,8 @@ sealed interface ClaimMapping permits ClaimMapping.AsClaimed, ClaimMapping.OneNo
                     .collect(Collectors.toSet());
             Share share = claims.hasClaim(MACHINES) ? new Share(words(claims, MACHINES)) : Share.WHOLE;
             Optional<String> key = claims.hasClaim("cnf") ? Optional.of(one(claims, "cnf/jkt")) : Optional.empty();
-            return new Caller(prefix + claims.getSubject(), roles, words(claims, fleetsClaim), share, key);
+            return new Caller(prefix + claims.getSubject(), roles, words(claims, fleetsClaim), share, key)
+                    .withSteps(words(claims, STEPS));
         }
     }
 

@@ -137,6 +137,10 @@ public record Operations(List<Operation> rows) {
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/agent/quorum node
             GET    /api/v1/fleets/{fleet}/machines/{machine}/placement viewer
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/offered-updates node
+            GET    /api/v1/fleets/{fleet}/machines/{machine}/steps viewer
+            POST   /api/v1/fleets/{fleet}/machines/{machine}/steps/{step}/skip operator
+            POST   /api/v1/fleets/{fleet}/steps/{step}/fetch operator,step
+            PUT    /api/v1/fleets/{fleet}/steps/{step}/items/{id}/{phase} operator,step
             GET    /api/v1/fleets/{fleet}/map viewer
             GET    /api/v1/fleets/{fleet}/map/outlook viewer
             GET    /api/v1/fleets/{fleet}/problems viewer

@@ -11,14 +11,16 @@ public enum Role {
     /// Reads.
     VIEWER,
     /// Reports for nodes and reads what they are told to do; nothing else.
-    NODE;
+    NODE,
+    /// Fetches and answers the items of the steps that its token names; nothing else.
+    STEP;
 
     /// Whether who has this role may do what the other one is enough for.
     public boolean includes(Role other) {
         return switch (this) {
             case ADMIN -> true;
             case OPERATOR -> other == OPERATOR || other == VIEWER;
-            case VIEWER, NODE -> other == this;
+            case VIEWER, NODE, STEP -> other == this;
         };
     }
 

@@ -131,6 +131,9 @@ public final class SigningKey {
             claims.setStringListClaim(
                     ClaimMapping.MACHINES, List.copyOf(caller.share().names()));
         }
+        if (!caller.steps().isEmpty()) {
+            claims.setStringListClaim(ClaimMapping.STEPS, List.copyOf(caller.steps()));
+        }
         caller.boundTo().ifPresent(thumbprint -> claims.setClaim("cnf", Map.of("jkt", thumbprint)));
         return sign(claims);
     }

@@ -18,6 +18,7 @@ import io.hotfleet.domain.fleet.HealthCheck;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.UpdateFault;
+import io.hotfleet.domain.fleet.UpdateStep;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.inventory.Fleet;
@@ -145,6 +146,13 @@ public record DeclaredFleet(
                             .isEmpty()) {
                 warnings.add("The health check %s runs on no machine of these files, because none has the role %s."
                         .formatted(check.name(), check.role()));
+            }
+        }
+        for (UpdateStep step : policy.allSteps()) {
+            if (!step.roles().isEmpty()
+                    && names(machine -> step.appliesTo(machine.facts().roles())).isEmpty()) {
+                warnings.add("The step %s applies to no machine of these files, because none has the role %s."
+                        .formatted(step.name(), String.join(" or ", step.roles())));
             }
         }
         Assumptions.Span resync = fleet.assumptions().storageResync();

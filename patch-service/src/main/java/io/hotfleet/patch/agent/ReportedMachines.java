@@ -42,7 +42,7 @@ final class ReportedMachines {
     private static final String COMMANDS = """
             select u.unit, u.at, u.due, u.rested_from, u.deferrals, u.command, u.command_at, u.command_machine, u.command_fix,
               u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, k.id,
-              u.command_others
+              u.command_others, u.command_withheld
             from (
               select i.id, f.fleet, i.command from unnest($1::text[], $2::bigint[]) i (id, command)
                 cross join lateral (select fleet from fleet where id = i.id offset 0) f
@@ -51,11 +51,11 @@ final class ReportedMachines {
                 select * from open_command where fleet = k.fleet and command = k.command for update) o
               cross join lateral (
                 select unit, at, due, rested_from, deferrals, command, command_at, command_machine, command_fix, command_kb,
-                  command_hotpatch, command_restart, command_roles, command_reason, command_others
+                  command_hotpatch, command_restart, command_roles, command_reason, command_others, command_withheld
                 from unit where fleet = k.fleet and unit = o.unit and command = k.command and o.withdrawn is null
                 union all
                 select o.unit, 0, 0, 0, 0::smallint, o.command, o.command_at, o.command_machine, o.command_fix, o.command_kb,
-                  o.command_hotpatch, o.command_restart, o.command_roles, o.command_reason, o.command_others
+                  o.command_hotpatch, o.command_restart, o.command_roles, o.command_reason, o.command_others, null
                 where o.withdrawn is not null offset 0) u""";
 
     private final Transaction transaction;

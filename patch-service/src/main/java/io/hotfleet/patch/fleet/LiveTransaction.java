@@ -2,6 +2,7 @@ package io.hotfleet.patch.fleet;
 
 import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.planner.store.SlotTables;
+import io.hotfleet.patch.planner.store.StepRunTables;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
@@ -76,7 +77,7 @@ public record LiveTransaction(
         return row.id().value();
     }
 
-    /// Does not load the fleet's machines.
+    @Override
     public FleetPlan plan() {
         return fleets.plan(sql, row);
     }
@@ -99,6 +100,11 @@ public record LiveTransaction(
     @Override
     public MemberTables members() {
         return new MemberTables(sql, row, fleets);
+    }
+
+    @Override
+    public StepRunTables steps() {
+        return new StepRunTables(sql, fleet());
     }
 
     @Override

@@ -141,6 +141,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
     }
 
     /// Those that are registered, by name.
+    @Override
     public Map<String, RegisteredMachine> machines(List<String> names) {
         Map<String, RegisteredMachine> found = new HashMap<>();
         for (Row one : sql.rows(MACHINES + " and name = any($2)", fleet(), names.toArray(String[]::new))) {

@@ -28,8 +28,8 @@ public final class Refusals {
             case ROLLOUT_ENDED -> ProblemType.ROLLOUT_ENDED;
             case NOT_REMOVABLE -> ProblemType.NOT_REMOVABLE;
             case MACHINE_NOT_FOUND -> ProblemType.MACHINE_NOT_FOUND;
-            case REQUEST_NOT_FOUND -> ProblemType.NOT_FOUND;
-            case ID_REUSED -> ProblemType.CONFLICT;
+            case REQUEST_NOT_FOUND, STEP_NOT_FOUND -> ProblemType.NOT_FOUND;
+            case ID_REUSED, STEP_NOT_DUE -> ProblemType.CONFLICT;
             case PREVIEW_OUTDATED -> ProblemType.PREVIEW_OUTDATED;
             case REQUEST_REFUSED -> ProblemType.CANNOT_ACT_NOW;
             case FLEET_DIFFERS -> ProblemType.FLEET_DIFFERS;

@@ -17,7 +17,8 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param revision differs after a change of the fleet, the catalogue or the blocks, and in each minute of a fast clock
 /// @param minute of the fleet's clock
-/// @param hasWork whether something is waiting for a round: a report, a due unit, a late heartbeat or an expiry
+/// @param hasWork whether something is waiting for a round: a report, a step's answer, a due unit, a late heartbeat
+///     or an expiry
 /// @param awaitsHeartbeats whether a machine that counts as up has no fresh heartbeat, as after an outage of this
 ///     service. A ring may wait for that heartbeat, whose arrival leaves no work.
 @NullMarked
@@ -36,6 +37,8 @@ record FleetActivity(FleetId id, String revision, long minute, int units, boolea
               (select min(due) from unit_due where fleet = l.fleet and l.steps_until is null),
               l.steps_until is null and (
                 exists (select from pending_report where fleet = l.fleet offset 0)
+                or exists (select from step_run
+                  where fleet = l.fleet and state = 'OFFERED' and before_result is not null offset 0)
                 or exists (select from restored_machine where fleet = l.fleet and reported offset 0)
                 or exists (select from hold where fleet = l.fleet
                   and until <= to_timestamp((l.fleet_ms + ($2::bigint - l.real_ms) * l.factor) / 1000) offset 0)

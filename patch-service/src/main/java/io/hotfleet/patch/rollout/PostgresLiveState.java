@@ -18,6 +18,7 @@ import io.hotfleet.patch.planner.store.RequestTables;
 import io.hotfleet.patch.planner.store.SlotTables;
 import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.patch.planner.store.StateWriter;
+import io.hotfleet.patch.planner.store.StepRunTables;
 import io.hotfleet.patch.planner.store.WithdrawnCommands;
 import io.hotfleet.planner.cluster.GroupLog;
 import io.hotfleet.planner.machine.Command;
@@ -35,6 +36,7 @@ import io.hotfleet.planner.state.RestraintStore;
 import io.hotfleet.planner.state.RolloutStore;
 import io.hotfleet.planner.state.SignalBacklog;
 import io.hotfleet.planner.state.SlotStore;
+import io.hotfleet.planner.state.StepStore;
 import io.hotfleet.planner.state.Withdrawals;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.UnitSnapshot;
@@ -62,7 +64,8 @@ public final class PostgresLiveState implements LiveState {
             "update live_fleet set decided_with = $2 where fleet = $1 and decided_with is distinct from $2";
 
     private static final String FIRST_DUE = """
-            select case when exists (select from pending_report where fleet = $1) then 0
+            select case when exists (select from pending_report where fleet = $1)
+                          or exists (select from step_run where fleet = $1 and state = 'OFFERED' and before_result is not null) then 0
                         else coalesce(min(greatest(due, at)), $2) end
             from unit where fleet = $1 and due is not null""";
 
@@ -116,6 +119,11 @@ public final class PostgresLiveState implements LiveState {
     @Override
     public RequestStore requests() {
         return new RequestTables(sql, fleet);
+    }
+
+    @Override
+    public StepStore steps() {
+        return new StepRunTables(sql, fleet);
     }
 
     @Override

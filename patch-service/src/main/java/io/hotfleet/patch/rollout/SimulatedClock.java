@@ -23,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
 record SimulatedClock(LiveTransaction in) {
     /// A command that has been open for a week is not worth waiting for.
     private static final String WORK = """
-            select coalesce(bool_or(command is not null and command_at > $2 - 10080), false),
-              min(greatest(due, at)) filter (where command is null and due is not null),
+            select coalesce(bool_or(command is not null and command_withheld is null and command_at > $2 - 10080), false),
+              min(greatest(due, at)) filter (where (command is null or command_withheld is not null) and due is not null),
               exists (select from unit_hold where fleet = $1),
               exists (select from pending_report where fleet = $1)
                     or exists (select from signal_backlog where fleet = $1),

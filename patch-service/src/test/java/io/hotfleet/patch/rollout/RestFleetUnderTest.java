@@ -112,6 +112,11 @@ final class RestFleetUnderTest implements FleetUnderTest {
     }
 
     @Override
+    public RestStepRoutes steps() {
+        return new RestStepRoutes(driver);
+    }
+
+    @Override
     public void restartService() {
         fleets.database().inTransaction(sql -> sql.rows("update listener set alive_at = alive_at - interval '1 day'"));
         bean(Listening.class).publish();

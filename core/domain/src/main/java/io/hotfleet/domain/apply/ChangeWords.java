@@ -8,10 +8,12 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.SettingType;
+import io.hotfleet.domain.fleet.UpdateStep;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.StepText;
 import io.hotfleet.domain.time.Minutes;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -130,6 +132,7 @@ public final class ChangeWords {
             case Policy.Order order -> ChangeText.ONE_BEFORE_OTHER.of(names(order.first()), names(order.then()));
             case HealthCheck check ->
                 CommonText.BRACKETED.of(check.name(), present(check.role(), check.tcp(), check.http(), check.status()));
+            case UpdateStep step -> CommonText.BRACKETED.of(step.name(), step(step));
             case Freeze freeze -> CommonText.BRACKETED.of(freeze.name(), freeze(freeze));
             default -> CommonText.VERBATIM.of(value);
         };
@@ -153,6 +156,14 @@ public final class ChangeWords {
                                 number(ring.batchPercent()),
                                 Duration.ofMinutes(Objects.requireNonNullElse(ring.batchSoakMinutes(), 0))),
                 ring.soak() == 0 ? null : ChangeText.RING_SOAK_SETTING.of(soak(ring)));
+    }
+
+    private static Message step(UpdateStep step) {
+        return present(
+                step.roles().isEmpty() ? null : names(step.roles()),
+                StepText.STEP_TAKES.of(Duration.ofMinutes(step.takesMinutes())),
+                step.keepMinutes() == 0 ? null : StepText.STEP_KEEPS.of(Duration.ofMinutes(step.keepMinutes())),
+                step.continuesUnanswered() ? StepText.STEP_CONTINUES.of() : null);
     }
 
     private static Message freeze(Freeze freeze) {

@@ -76,7 +76,9 @@ public record DeclaredPolicy(
         @Schema(maxItems = Policy.EXCLUDED_MAX) @Nullable List<String> acceptKnownIssues,
 
         @Schema(maxItems = ApplicationEntry.ENTRIES_MAX) @Nullable
-        List<ApplicationEntry> applications) {
+        List<ApplicationEntry> applications,
+
+        @Schema(maxItems = UpdateStep.STEPS_MAX) @Nullable List<UpdateStep> steps) {
 
     public static final DeclaredPolicy NONE = of(setting -> null);
 
@@ -121,7 +123,8 @@ public record DeclaredPolicy(
                 PolicySetting.ALLOW_OUTAGES.from(values),
                 PolicySetting.WHEN_LATE.from(values),
                 PolicySetting.ACCEPT_KNOWN_ISSUES.from(values),
-                PolicySetting.APPLICATIONS.from(values));
+                PolicySetting.APPLICATIONS.from(values),
+                PolicySetting.STEPS.from(values));
     }
 
     public boolean states(PolicySetting<?> setting) {

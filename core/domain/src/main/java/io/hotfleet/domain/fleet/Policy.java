@@ -63,6 +63,7 @@ import org.jspecify.annotations.NullUnmarked;
 /// @param whenLate null for CONTINUE
 /// @param acceptKnownIssues the KBs that are installed despite their known issues; null for none
 /// @param applications the application and the needs of each machine; null for none
+/// @param steps in the order in which they run; null for none
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @NullUnmarked
 public record Policy(
@@ -99,7 +100,8 @@ public record Policy(
         @Schema(maxItems = ALLOWED_OUTAGES_MAX) List<String> allowOutages,
         WhenLate whenLate,
         @Schema(maxItems = EXCLUDED_MAX) List<String> acceptKnownIssues,
-        @Schema(maxItems = ApplicationEntry.ENTRIES_MAX) List<ApplicationEntry> applications) {
+        @Schema(maxItems = ApplicationEntry.ENTRIES_MAX) List<ApplicationEntry> applications,
+        @Schema(maxItems = UpdateStep.STEPS_MAX) List<UpdateStep> steps) {
 
     public static final int SLOTS_MAX = 10_000;
     public static final int RINGS_MAX = 100;
@@ -374,6 +376,7 @@ public record Policy(
         ifRestartNeeded = ifRestartNeeded == null ? PolicySetting.IF_RESTART_NEEDED.fallback() : ifRestartNeeded;
         rings = rings == null || rings.isEmpty() ? DEFAULT_RINGS : withSoaks(rings);
         healthChecks = healthChecks == null || healthChecks.isEmpty() ? null : List.copyOf(healthChecks);
+        steps = steps == null || steps.isEmpty() ? null : steps;
         schedules = schedules == null ? null : Collections.unmodifiableMap(new TreeMap<>(schedules));
         ringWindows = ringWindows == null ? null : Collections.unmodifiableMap(new TreeMap<>(ringWindows));
         extraWindows = extraWindows == null ? null : Collections.unmodifiableMap(new TreeMap<>(extraWindows));
@@ -398,6 +401,7 @@ public record Policy(
                 ifRestartNeeded,
                 clusterSoakMinutes,
                 rings,
+                null,
                 null,
                 null,
                 null,
@@ -476,7 +480,8 @@ public record Policy(
                 PolicySetting.ALLOW_OUTAGES.from(values),
                 PolicySetting.WHEN_LATE.from(values),
                 PolicySetting.ACCEPT_KNOWN_ISSUES.from(values),
-                PolicySetting.APPLICATIONS.from(values));
+                PolicySetting.APPLICATIONS.from(values),
+                PolicySetting.STEPS.from(values));
     }
 
     /// @param value null for the default
@@ -760,6 +765,24 @@ public record Policy(
         return isPilotRing(ring)
                 && rings.get(ring).sharePercent() == 0
                 && rings.get(ring).perRole() == null;
+    }
+
+    public List<UpdateStep> allSteps() {
+        return steps == null ? List.of() : steps;
+    }
+
+    /// The steps of a machine with these roles, in order.
+    public List<UpdateStep> stepsFor(Collection<String> roles) {
+        return steps == null
+                ? List.of()
+                : steps.stream().filter(step -> step.appliesTo(roles)).toList();
+    }
+
+    /// How long those steps usually take together.
+    public int stepMinutesFor(Collection<String> roles) {
+        return steps == null
+                ? 0
+                : stepsFor(roles).stream().mapToInt(UpdateStep::takesMinutes).sum();
     }
 
     public List<HealthCheck> healthChecksFor(Collection<String> roles) {

@@ -218,6 +218,12 @@ public final class PolicySetting<T> {
             .described("TCP and HTTP checks that each agent runs against its own machine.")
             .weakenedBy(Weakening.removingEntries());
 
+    public static final PolicySetting<List<UpdateStep>> STEPS = new PolicySetting<>(
+                    "steps", new SettingType.Steps(), Policy::steps, DeclaredPolicy::steps)
+            .labelled("Steps around each update", "Schritte vor und nach jedem Update")
+            .described("Work that an outside script does before a machine's command, and undoes afterwards.")
+            .weakenedBy(Weakening::loosensSteps);
+
     public static final PolicySetting<List<String>> EVERYDAY_EVENTS = new PolicySetting<>(
                     "everydayEvents", Texts.EVENTS, Policy::everydayEvents, DeclaredPolicy::everydayEvents)
             .labelled("Everyday events", "Alltägliche Ereignisse")
@@ -411,6 +417,9 @@ public final class PolicySetting<T> {
     public static void checkAll(Policy policy, BiConsumer<String, String> faults) {
         ALL.forEach(setting -> setting.check(policy, faults));
         ScheduleRules.fault(policy).ifPresent(fault -> faults.accept("/" + fault.getKey(), fault.getValue()));
+        if (policy.steps() != null && policy.installer() == Policy.Installer.EXTERNAL) {
+            faults.accept("/" + STEPS.field(), SettingType.Steps.NEED_COMMANDS);
+        }
     }
 
     /// Its name in a fleet file and in a form.

@@ -197,6 +197,25 @@ public sealed interface SettingType<T> {
         }
     }
 
+    record Steps() implements SettingType<List<UpdateStep>> {
+        public static final String NEED_COMMANDS =
+                "cannot be combined with installer: external, because steps run only around Hotfleet's own commands; remove one of the two";
+
+        @Override
+        public void check(List<UpdateStep> steps, BiConsumer<String, String> faults) {
+            if (steps.size() > UpdateStep.STEPS_MAX) {
+                faults.accept("", "at most %d steps are accepted".formatted(UpdateStep.STEPS_MAX));
+                return;
+            }
+            for (int i = 0; i < steps.size(); i++) {
+                String at = "/" + i;
+                Objects.requireNonNullElse(steps.get(i), new UpdateStep("", null, null, null, null))
+                        .fault(steps.subList(0, i))
+                        .ifPresent(fault -> faults.accept(at, fault));
+            }
+        }
+    }
+
     record Tables() implements SettingType<TableChoices> {
         @Override
         public void check(TableChoices tables, BiConsumer<String, String> faults) {

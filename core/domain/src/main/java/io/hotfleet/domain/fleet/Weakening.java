@@ -66,6 +66,11 @@ interface Weakening<T> {
                         || rises(from.sharePercent(), to.sharePercent()));
     }
 
+    static boolean loosensSteps(Edit<List<UpdateStep>> edit) {
+        return orEmpty(edit.from()).stream()
+                .anyMatch(old -> orEmpty(edit.to()).stream().noneMatch(step -> step.covers(old)));
+    }
+
     static boolean shortensFreezes(Edit<List<Freeze>> edit) {
         return orEmpty(edit.from()).stream()
                 .map(old -> inSuccessorRing(old, edit))

@@ -18,6 +18,7 @@ public final class MessageCodes {
             ClaimText.values(),
             ExposureText.values(),
             HostText.values(),
+            StepText.values(),
             HealthText.values(),
             HoldText.values(),
             InputText.values(),

@@ -62,6 +62,10 @@ final class PolicySection {
             }
             return read;
         });
+        Value steps = fields.get(PolicySetting.STEPS.key());
+        if (steps != null && !stated.steps().isEmpty() && stated.installer() == Policy.Installer.EXTERNAL) {
+            throw steps.place().invalid(SettingType.Steps.NEED_COMMANDS);
+        }
         inventory.settings().policy(stated);
     }
 
@@ -104,6 +108,7 @@ final class PolicySection {
             case SettingType.Applications() -> throw new IllegalArgumentException("applications have no key in a file");
             case SettingType.Gate() -> failureGate(value);
             case SettingType.Checks() -> HealthCheckEntries.read(value);
+            case SettingType.Steps() -> StepEntries.read(value);
             case SettingType.Tables() -> TablesSection.read(value, inventory);
             case SettingType.Zone() -> WindowEntry.zone(value);
             case SettingType.Schedule() -> WindowEntry.written(value, inventory);

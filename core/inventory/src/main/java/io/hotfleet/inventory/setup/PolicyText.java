@@ -11,6 +11,7 @@ import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.SettingType;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.TableFindings;
+import io.hotfleet.domain.fleet.UpdateStep;
 import io.hotfleet.domain.time.Durations;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -158,6 +159,18 @@ final class PolicyText {
                         check.http(),
                         "status",
                         check.status());
+            case UpdateStep step ->
+                fields(
+                        "name",
+                        step.name(),
+                        "roles",
+                        step.roles().isEmpty() ? null : step.roles(),
+                        "takes",
+                        step.takesMinutes() == UpdateStep.TAKES_MINUTES_DEFAULT ? null : minutes(step.takesMinutes()),
+                        "keep",
+                        step.keepMinutes() == 0 ? null : minutes(step.keepMinutes()),
+                        "ifUnanswered",
+                        step.continuesUnanswered() ? written(step.ifUnanswered()) : null);
             case Freeze freeze ->
                 fields(
                         "name",

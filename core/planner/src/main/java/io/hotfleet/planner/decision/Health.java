@@ -367,7 +367,7 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
 
     private boolean mayBeDown(UnitSnapshot unit, Member member) {
         Command open = unit.state().open();
-        return (open != null && open.restart() && open.machine() == member.number())
+        return (open != null && open.mayHaveRestarted() && open.machine() == member.number())
                 || holdsSlot(unit, member)
                 || unit.node(member.number()).marks().has(Mark.Kind.ABANDONED);
     }

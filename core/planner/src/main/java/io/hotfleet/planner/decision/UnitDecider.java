@@ -12,6 +12,7 @@ import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.RequestStep;
+import io.hotfleet.planner.machine.StepDelay;
 import io.hotfleet.planner.restart.HostTurns;
 import io.hotfleet.planner.restart.NeedTurns;
 import io.hotfleet.planner.restart.PartnerTurns;
@@ -414,18 +415,28 @@ public final class UnitDecider {
         if (!rules.neverSeen().isEmpty() && rules.neverSeen().contains(member.number())) {
             return RestartRules.neverSeen(member);
         }
-        // Its command would stay open for ever, and its peers, related machines or the trial of an other update
-        // would wait for the result.
+        // Its command would stay open for ever, and its peers, related machines, the trial of an other update or the
+        // undoing of its steps would wait for the result.
         if (unit.node(member.number()).marks().isReportOnly()
                 && (unit.unit().cluster()
                         || rules.related().concerns(member.number())
+                        || policy.stepMinutesFor(member.roles()) > 0
                         || (work.action() == Action.INSTALL && work.selected() == null))) {
             return new Obstacle(WaitCode.NODE_REPORT, RolloutReason.REPORTS_ONLY.of(member.name()));
         }
         Obstacle refusal = work.restart()
                 ? rules.refusalBeyondTurn(unit, member, minute)
                 : rules.obstacleToHotpatch(unit, member, minute);
-        return refusal == null ? timing.windowTooShort(unit, work, minute) : refusal;
+        Obstacle lasting = refusal == null ? timing.windowTooShort(unit, work, minute) : refusal;
+        return lasting == null ? stepDelay(unit.node(member.number()), work, minute) : lasting;
+    }
+
+    /// No step delays a removal.
+    private static @Nullable Obstacle stepDelay(Node node, Work work, long minute) {
+        StepDelay delay = node.marks().first(StepDelay.class);
+        return delay != null && minute < delay.until() && work.action() != Action.UNINSTALL
+                ? new Obstacle(WaitCode.STEP, delay.reason(work.member().name()))
+                : null;
     }
 
     boolean isExternal() {

@@ -352,15 +352,17 @@ final class WorkTiming {
                 work.furtherKbs());
     }
 
-    /// The longest that the node's whole cycle can last. A removal puts the files of the baseline back, and therefore
-    /// takes as long as a cumulative update.
+    /// The longest that the node's whole cycle can last, with its steps. A removal puts the files of the baseline back,
+    /// and therefore takes as long as a cumulative update.
     private long longestSeconds(Unit unit, Work work) {
-        return longestSeconds(
-                work.action(),
-                work.selected() == null ? null : work.selected().contents(),
-                work.restart(),
-                drained(unit, work.member()),
-                work.others().size() > (work.isForOthers() ? 1 : 0));
+        long steps = rules.fleet().policy().stepMinutesFor(work.member().roles());
+        return steps * SECONDS_A_MINUTE
+                + longestSeconds(
+                        work.action(),
+                        work.selected() == null ? null : work.selected().contents(),
+                        work.restart(),
+                        drained(unit, work.member()),
+                        work.others().size() > (work.isForOthers() ? 1 : 0));
     }
 
     /// Of the unit's open command.

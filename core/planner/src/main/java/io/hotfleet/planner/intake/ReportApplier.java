@@ -130,7 +130,7 @@ public final class ReportApplier {
             Command open = now.state().open();
             Member member = now.unit().member(report.machine());
             boolean permitted = slotHolders.contains(member.name())
-                    || (open != null && open.machine() == member.number() && open.restart());
+                    || (open != null && open.machine() == member.number() && open.mayHaveRestarted());
             now = unit(now, open != null && open.id() == report.command() ? open : null, report, permitted);
         }
         return now;
@@ -145,7 +145,7 @@ public final class ReportApplier {
             return now;
         }
         Command open = before.state().open();
-        boolean restarting = open != null && open.machine() == machine && open.restart();
+        boolean restarting = open != null && open.machine() == machine && open.mayHaveRestarted();
         return now.with(
                 online ? now.cluster().seen(member, minute) : now.cluster().silent(member, restarting, minute));
     }
@@ -163,7 +163,7 @@ public final class ReportApplier {
             }
             return null;
         }
-        if (open == null || open.id() != report.command() || open.machine() != report.machine()) {
+        if (open == null || open.isWithheld() || open.id() != report.command() || open.machine() != report.machine()) {
             throw refused(member, report, "command %d is not open for this machine".formatted(report.command()));
         }
         if (open.kb() == null ? report.kb() != null : !open.kb().equals(report.kb())) {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// @param contents null unless it installs
 /// @param drainRoles clustered roles to move away first
 /// @param others further updates to install after `kb`, before the restart
+/// @param withheld the minutes from `at` that its steps may take at most; 0 once the agent may see it
 public record Command(
         long id,
         int machine,
@@ -25,7 +26,8 @@ public record Command(
         boolean restart,
         int drainRoles,
         Reason reason,
-        List<String> others) {
+        List<String> others,
+        int withheld) {
 
     public static final int OTHERS_MAX = 20;
 
@@ -45,6 +47,20 @@ public record Command(
             int drainRoles,
             Reason reason) {
         this(id, machine, at, action, kb, contents, restart, drainRoles, reason, List.of());
+    }
+
+    public Command(
+            long id,
+            int machine,
+            long at,
+            Action action,
+            String kb,
+            Contents contents,
+            boolean restart,
+            int drainRoles,
+            Reason reason,
+            List<String> others) {
+        this(id, machine, at, action, kb, contents, restart, drainRoles, reason, others, 0);
     }
 
     public enum Action {
@@ -97,17 +113,41 @@ public record Command(
         }
         long seconds = assumed.longestSeconds(assumed.cumulativeInstall(), restart, drainRoles)
                 + (others.isEmpty() ? 0 : assumed.furtherInstall().longestSeconds());
-        return at + Math.ceilDiv(seconds, SECONDS_A_MINUTE);
+        return at + withheld + Math.ceilDiv(seconds, SECONDS_A_MINUTE);
     }
 
     public Command numbered(long cursor) {
-        return new Command(cursor, machine, at, action, kb, contents, restart, drainRoles, reason, others);
+        return new Command(cursor, machine, at, action, kb, contents, restart, drainRoles, reason, others, withheld);
+    }
+
+    /// Whether it waits for its steps. It keeps its turn meanwhile, but no agent has seen it.
+    public boolean isWithheld() {
+        return withheld > 0;
+    }
+
+    /// @param until the minute by which its steps have ended in any case
+    public Command withheldUntil(long until) {
+        int minutes = (int) Math.max(1, until - at);
+        return new Command(id, machine, at, action, kb, contents, restart, drainRoles, reason, others, minutes);
+    }
+
+    /// Its time begins anew. It also needs a new id, because agents read the feed from their last one.
+    public Command deliveredAt(long minute) {
+        return new Command(0, machine, minute, action, kb, contents, restart, drainRoles, reason, others);
+    }
+
+    /// Whether the machine may be down because of it.
+    public boolean mayHaveRestarted() {
+        return restart && !isWithheld();
     }
 
     /// Whether the agent of a machine in this state is shown the command. A late report for a withdrawn command may
     /// have made its replacement needless. The leader withdraws that in its next round, but the agent may ask
     /// first.
     public boolean isNeeded(String installed, Node.Fix fix, Marks marks) {
+        if (isWithheld()) {
+            return false;
+        }
         return switch (action) {
             case INSTALL ->
                 !kb.equals(installed) && !marks.others().hasInstalled(kb) && !marks.has(Mark.Kind.RETURNED_WITHOUT, kb);

@@ -23,6 +23,8 @@ public sealed interface Mark
                 HostOutage,
                 Interruption,
                 AwaitedGuests,
+                StepDelay,
+                StepSkip,
                 OpenRequest {
 
     int REASON_CHARACTERS_MAX = 200;
@@ -53,6 +55,8 @@ public sealed interface Mark
             case ReconnectScript script -> end == MarkEnd.REPORT;
             case Interruption interruption -> end == MarkEnd.REPORT;
             case AwaitedGuests awaited -> end == MarkEnd.REVIEW;
+            case StepDelay delay -> end == MarkEnd.REVIEW || end == MarkEnd.NEXT_UPDATE;
+            case StepSkip skip -> end == MarkEnd.REVIEW || end == MarkEnd.NEXT_UPDATE;
         };
     }
 

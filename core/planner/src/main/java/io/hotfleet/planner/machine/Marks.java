@@ -170,6 +170,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                         case Event event when isOwnAbsence(event) -> event.at();
                         case Mark.Deferrals series -> series.first();
                         case Mark.ReportOnly mode -> mode.at();
+                        case StepDelay delay -> delay.since();
                         default -> Minutes.NEVER;
                     });
         }
@@ -262,6 +263,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                 .without(mark -> mark instanceof HostOutage || mark instanceof Mark.ClaimTurn)
                 .without(mark -> mark instanceof AwaitedGuests)
                 .without(mark -> mark instanceof Interruption || mark instanceof Mark.ReconnectScript)
+                .without(mark -> mark instanceof StepDelay || mark instanceof StepSkip)
                 .isEmpty();
     }
 
@@ -387,6 +389,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                         case Interruption one
                         when one.state() == Interruption.State.OWED -> one.at() + Interruption.OVERDUE_MINUTES;
                         case AwaitedGuests awaited -> awaited.until();
+                        case StepDelay delay -> delay.until();
                         case Event event
                         when event.kind() == Kind.POST_SCRIPT_FAILED || event.kind() == Kind.CHECK_FAILED ->
                             checkCountsFrom(event);

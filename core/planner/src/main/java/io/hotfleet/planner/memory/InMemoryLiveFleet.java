@@ -53,6 +53,7 @@ import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.state.MemberStore;
 import io.hotfleet.planner.state.SlotStore;
+import io.hotfleet.planner.state.StepStore;
 import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.FleetModel;
@@ -135,6 +136,11 @@ public final class InMemoryLiveFleet implements FleetTransaction {
 
     public void setTime(Instant time) {
         now = time;
+    }
+
+    /// From now on, only a script's answer completes a step. Otherwise each is done after its usual time.
+    public void awaitScripts() {
+        state.steps().awaitScripts();
     }
 
     /// See [FleetRound#unitsMax].
@@ -446,6 +452,11 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     }
 
     @Override
+    public FleetPlan plan() {
+        return plan;
+    }
+
+    @Override
     public String name() {
         return name;
     }
@@ -473,6 +484,11 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     @Override
     public SlotStore slots() {
         return state.slots();
+    }
+
+    @Override
+    public StepStore steps() {
+        return state.steps();
     }
 
     @Override

@@ -43,6 +43,7 @@ final class InMemoryLiveState implements LiveState {
     private final MemorySlots slots = new MemorySlots(units);
     private final MemoryCommands commands = new MemoryCommands(slots);
     private final MemoryRequests requests = new MemoryRequests();
+    private final MemorySteps steps = new MemorySteps();
     private final MemoryRegistry registry;
     private final MemoryLiveness liveness;
     private final MemoryRestraints restraints;
@@ -152,6 +153,11 @@ final class InMemoryLiveState implements LiveState {
                 .map(Node::machine)
                 .sorted()
                 .toList();
+    }
+
+    @Override
+    public MemorySteps steps() {
+        return steps;
     }
 
     @Override
@@ -326,6 +332,6 @@ final class InMemoryLiveState implements LiveState {
 
     @Override
     public long firstDue() {
-        return hasPendingReports() ? 0 : units.firstDue();
+        return hasPendingReports() || steps.hasNews() ? 0 : units.firstDue();
     }
 }

@@ -155,6 +155,11 @@ final class MemoryCommands implements Withdrawals {
         return withdraw(requests, Minutes.NEVER - 1, true);
     }
 
+    @Override
+    public void discard(List<Withdrawals.Request> requests) {
+        requests.forEach(request -> remove(request.unit(), request.command()));
+    }
+
     Withdrawals.Result withdraw(List<Withdrawals.Request> requests, long minute, boolean evenIfStarted) {
         Set<Integer> withdrawn = new HashSet<>();
         Set<Integer> busy = new HashSet<>();

@@ -43,6 +43,14 @@ final class MemoryMembers implements MemberStore {
     }
 
     @Override
+    public Map<String, RegisteredMachine> machines(List<String> names) {
+        return names.stream()
+                .distinct()
+                .filter(roster.machines::containsKey)
+                .collect(Collectors.toMap(name -> name, roster.machines::get));
+    }
+
+    @Override
     public Roster roster() {
         Roster copy = new Roster();
         roster.clusters.forEach((name, cluster) -> copy.clusters.put(name, current(cluster)));

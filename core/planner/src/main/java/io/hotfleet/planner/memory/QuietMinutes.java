@@ -147,6 +147,7 @@ final class QuietMinutes {
                 && !state.hasPendingReports()
                 && disturbances.floor(minute) == null
                 && counted.in().plan().blocks().isEmpty()
+                && counted.in().policy().allSteps().isEmpty()
                 && counted.in().policy().slotLimit() == Policy.SLOTS_MAX;
     }
 

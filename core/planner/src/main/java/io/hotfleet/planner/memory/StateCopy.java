@@ -105,6 +105,7 @@ public final class StateCopy {
                         .map(Node::machine)
                         .toList();
                 neverSeen.addAll(original.state().liveness().neverSeen(machines).get());
+                readSteps(original, machines);
                 machinesRead += machines.size();
             }
         }
@@ -170,6 +171,17 @@ public final class StateCopy {
             if (unit.node(open.machine()).marks().has(Mark.Kind.STARTED)) {
                 state.withdrawals().progressed(open.id());
             }
+        }
+    }
+
+    /// No script works on a copy, so each of its steps is done after its usual time.
+    private void readSteps(LiveContext original, List<Integer> machines) {
+        if (!original.policy().allSteps().isEmpty()) {
+            state.steps()
+                    .save(original.state().steps().active(machines).stream()
+                            .filter(run -> stays(run.offer().machine()))
+                            .map(run -> run.fetched(null))
+                            .toList());
         }
     }
 

@@ -250,8 +250,14 @@ public final class Exposures {
                     case NODE_REPORT -> unit.held().isEmpty() ? ExposureCause.SCHEDULED : ExposureCause.NOT_READY;
                     case NODE_DOWN ->
                         unit.isRestartingInTime() ? ExposureCause.OTHER_MACHINES : ExposureCause.NOT_READY;
-                    case NEVER_SEEN, QUORUM, WINDOW_TOO_SHORT, DEFERRED, HOST_HELD, QUESTION_OPEN, WITNESS_UNKNOWN ->
-                        ExposureCause.NOT_READY;
+                    case NEVER_SEEN,
+                            QUORUM,
+                            WINDOW_TOO_SHORT,
+                            DEFERRED,
+                            HOST_HELD,
+                            QUESTION_OPEN,
+                            WITNESS_UNKNOWN,
+                            STEP -> ExposureCause.NOT_READY;
                     case HOLD ->
                         reader.holdsOnAffected(unit.facts(), member).findAny().isPresent()
                                 ? ExposureCause.ON_HOLD

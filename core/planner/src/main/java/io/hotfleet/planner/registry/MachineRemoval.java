@@ -193,6 +193,10 @@ public record MachineRemoval(FleetTransaction in) {
         }
         new RetirementHolds(in, model, unit, member).place();
         store.saveUnit(unit.with(unit.state().left(member.number(), in.minute())));
+        in.steps()
+                .save(in.steps().lockActive(List.of(member.number())).stream()
+                        .map(run -> run.ended(in.minute()))
+                        .toList());
         store.remove(member, unit, model, in.minute());
     }
 }

@@ -19,7 +19,9 @@ public final class ActionRefused extends RuntimeException {
         FLEET_DIFFERS,
         MACHINE_DIFFERS,
         MACHINE_REFUSED,
-        MACHINE_BUSY
+        MACHINE_BUSY,
+        STEP_NOT_FOUND,
+        STEP_NOT_DUE
     }
 
     private final Why why;

@@ -110,7 +110,7 @@ final class InterruptionWatch {
 
     private static @Nullable Command restartOf(UnitSnapshot unit, int machine) {
         Command open = unit.state().open();
-        return open != null && open.restart() && open.machine() == machine ? open : null;
+        return open != null && open.mayHaveRestarted() && open.machine() == machine ? open : null;
     }
 
     /// A pre-script or the installer may stop the needed service long before Windows goes down.

@@ -31,6 +31,7 @@ import io.hotfleet.planner.state.NearbyUnits;
 import io.hotfleet.planner.state.Patience;
 import io.hotfleet.planner.state.Withdrawals;
 import io.hotfleet.planner.state.WorkingSet;
+import io.hotfleet.planner.step.StepGate;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.unit.UnitState;
@@ -61,6 +62,7 @@ import org.jspecify.annotations.Nullable;
 ///    command has not been started, it is withdrawn.
 /// 2. Each unit without a command decides, and sleeps until the first minute in which time alone may change the result.
 ///    Every other change has to wake it.
+///    A new command that has steps is withheld, and is checked again when they are done ([StepGate]).
 /// 3. The units of the sweep go through the same steps although they are asleep. One that gives or withdraws a command,
 ///    or turns out to be due earlier, should have been woken; it is counted and logged.
 ///
@@ -84,6 +86,7 @@ final class LiveDecisions {
     private final Withdrawals withdrawals;
     private final OtherTrials trials;
     private final InterruptionWatch interruptions;
+    private final StepGate steps;
     private final List<Command> commands = new ArrayList<>();
     private final Map<Integer, @Nullable Obstacle> holds = new HashMap<>();
     private final Set<Integer> deferred = new HashSet<>();
@@ -121,6 +124,7 @@ final class LiveDecisions {
         this.units = units;
         this.liveness = liveness;
         this.withdrawals = in.state().withdrawals();
+        this.steps = new StepGate(in, units, nearby);
     }
 
     void awaitCount() {
@@ -131,6 +135,7 @@ final class LiveDecisions {
     void reported(UnitSnapshot before, List<NodeReport> reports) {
         Command open = before.state().open();
         for (NodeReport report : reports) {
+            steps.reported(report);
             boolean isDeferral = report.outcome() == Outcome.DEFERRED && !report.confirmsWithdrawal();
             if (isDeferral && open != null && open.id() == report.command()) {
                 Message reason = report.deferral(before.unit().member(report.machine()));
@@ -185,6 +190,7 @@ final class LiveDecisions {
         liveness.check(readable);
         wake(connected);
         Map<Integer, UnitState> asleep = wake(sleeping);
+        steps.review();
         UnitDecider planner = planner(rollouts);
         new HoldReview(in, rollouts, planner.rules(), units).run();
         interruptions.review(new Reconnections(planner.rules()));
@@ -194,8 +200,9 @@ final class LiveDecisions {
             planner = planner(rollouts);
         }
         if (uncountedHarm) {
+            steps.releaseGuests();
             write();
-            return new RoundResult(commands, withdrawn, List.of(), true);
+            return new RoundResult(delivered(), withdrawn, List.of(), true);
         }
         SlotBudget budget = new SlotBudget(in, units);
         for (UnitSnapshot listed : inHand()) {
@@ -213,12 +220,13 @@ final class LiveDecisions {
                 long review = MachineReview.next(
                         in, rollouts, now, holds.get(now.unit().number()));
                 units.put(review < now.state().due() ? now.due(review) : now);
-                if (unit.state().open() == null) {
+                if (!Objects.equals(unit.state().open(), now.state().open())) {
                     markRestart(now.state().open(), planner);
                 }
             }
         }
         more |= withdrawn.addAll(withdraw(planner, overtakenClaimants()));
+        more |= steps.releaseGuests();
         wakeLostRestarts();
         wakeAgain(hostsOutOfTurn());
         wakeAgain(lostCommand);
@@ -226,7 +234,11 @@ final class LiveDecisions {
         write();
         more |= !liveness.postponesAll() && budget.wakeWaiting();
         forgetWithdrawn(swept);
-        return new RoundResult(commands, withdrawn, missed(asleep), more);
+        return new RoundResult(delivered(), withdrawn, missed(asleep), more);
+    }
+
+    private List<Command> delivered() {
+        return commands.stream().filter(command -> !command.isWithheld()).toList();
     }
 
     /// These did not fit into the round, which has thus not reviewed their marks. They are read, and stay due.
@@ -471,7 +483,8 @@ final class LiveDecisions {
             boolean early = before.open() == null
                     && now.state().due() < before.due()
                     && !in.topology().dependencies().hasUnit(number);
-            if (early || !Objects.equals(before.open(), now.state().open())) {
+            if (!steps.hasAnswer(number)
+                    && (early || !Objects.equals(before.open(), now.state().open()))) {
                 missed.add(now.unit().name());
             }
         });
@@ -485,8 +498,7 @@ final class LiveDecisions {
         for (UnitSnapshot unit : among) {
             Command open = unit.state().open();
             if (open != null && unit.state().due() <= minute) {
-                new WaitReasons(planner)
-                        .objection(unit, minute)
+                objection(planner, unit)
                         .or(() -> expiry(planner, unit) <= minute
                                 ? Optional.of(new Obstacle(WaitCode.WINDOW, WaitText.WINDOW_ENDED.of()))
                                 : Optional.empty())
@@ -503,15 +515,18 @@ final class LiveDecisions {
         busy.addAll(result.busy());
         lostCommand.addAll(result.withdrawn());
         MarkChanges unanswered = new MarkChanges(in, units);
+        List<UnitSnapshot> before =
+                result.withdrawn().stream().sorted().map(units::unit).toList();
         for (int number : result.withdrawn()) {
             UnitSnapshot unit = units.of(in.topology().unit(number));
             Node node = unit.node(unit.state().open().machine());
-            uncountedHarm |= unit.state().open().restart()
+            uncountedHarm |= unit.state().open().mayHaveRestarted()
                     && !node.online()
                     && node.marks().changedAt(node.kb()) > 0;
             Command open = unit.state().open();
             // The machine's next update ends this mark, and may have come already.
             if (open.action() == Command.Action.INSTALL
+                    && !open.isWithheld()
                     && node.marks().installedAt() <= open.at()
                     && Objects.requireNonNull(objections.get(number)).message().is(WaitText.WINDOW_ENDED)) {
                 Mark mark = new Mark.Event(Mark.Kind.UNANSWERED, null, open.at(), false);
@@ -520,11 +535,28 @@ final class LiveDecisions {
             units.put(unit.withdrawn(minute));
         }
         unanswered.save();
+        steps.withdrawn(before);
         return result.withdrawn().stream()
                 .sorted()
                 .map(number -> units.unit(number).unit().name() + ": "
                         + Objects.requireNonNull(objections.get(number)).reason())
                 .toList();
+    }
+
+    /// A withheld command also has to meet the conditions for a new one.
+    private Optional<Obstacle> objection(UnitDecider planner, UnitSnapshot unit) {
+        Command open = unit.state().open();
+        boolean awaitsVerdict = open.isWithheld() && open.action() == Command.Action.INSTALL && isVerdictOverdue();
+        return steps.objection(unit, planner)
+                .or(() -> new WaitReasons(planner).objection(unit, minute))
+                .or(() -> awaitsVerdict ? Optional.of(HealthGate.OVERDUE) : Optional.empty());
+    }
+
+    private boolean isVerdictOverdue() {
+        if (verdictOverdue == null) {
+            verdictOverdue = new HealthGate(in).isOverdue();
+        }
+        return verdictOverdue;
     }
 
     /// Until when the other nodes wait if the command is withdrawn now; null if they need not. A machine that has just
@@ -553,6 +585,7 @@ final class LiveDecisions {
                     now = now.due(minute);
                     continue;
                 }
+                after = steps.withhold(after);
                 commands.add(after.state().open());
                 budget.issued(after);
                 if (in.policy().installsOtherUpdates()) {
@@ -576,10 +609,7 @@ final class LiveDecisions {
         if (!(decision instanceof Decision.Act act) || act.command().action() != Command.Action.INSTALL) {
             return decision;
         }
-        if (verdictOverdue == null) {
-            verdictOverdue = new HealthGate(in).isOverdue();
-        }
-        if (!verdictOverdue) {
+        if (!isVerdictOverdue()) {
             return decision;
         }
         Decision other = liveness.vet(unit, planner.withoutInstallations().decide(unit, at), planner.rules(), at);
@@ -611,6 +641,9 @@ final class LiveDecisions {
 
     /// A node may be up and yet not answer its command: the unit waits for it, and says so.
     private UnitSnapshot await(UnitDecider planner, UnitSnapshot unit) {
+        if (unit.state().open().isWithheld()) {
+            return awaitSteps(planner, unit);
+        }
         long deadline = patience.deadline(unit.state().open());
         long expiry = expiry(planner, unit);
         boolean overdue = deadline <= minute;
@@ -620,6 +653,32 @@ final class LiveDecisions {
                 : unit.due(Math.min(
                         overdue ? Minutes.NEVER : deadline,
                         Math.min(expiry > minute ? expiry : Minutes.NEVER, planner.nextChange(unit, minute))));
+    }
+
+    /// Delivers a withheld command whose steps are done, if it would still be given now.
+    private UnitSnapshot awaitSteps(UnitDecider planner, UnitSnapshot unit) {
+        holds.put(unit.unit().number(), null);
+        UnitSnapshot waiting = steps.advance(unit, planner).orElse(null);
+        if (waiting == null) {
+            Command withheld = unit.state().open();
+            Decision.Act act = new Decision.Act(withheld.deliveredAt(minute), 0, 0);
+            if (objection(planner, unit).isPresent()) {
+                // A command of this round is in its way, so the next round withdraws it.
+                waiting = unit.due(minute);
+            } else if (liveness.vet(unit, act, planner.rules(), minute) instanceof Decision.Hold hold) {
+                holds.put(unit.unit().number(), new Obstacle(hold.code(), hold.message()));
+                waiting = unit.due(hold.until());
+            } else {
+                UnitSnapshot after = unit.after(act, start.cursor() + commands.size() + 1);
+                commands.add(after.state().open());
+                steps.delivered(withheld, after.state().open());
+                return await(planner, after.with(units.of(unit.unit()).node(withheld.machine())));
+            }
+        }
+        long due = Math.min(
+                waiting.state().due(), Math.min(expiry(planner, waiting), planner.nextChange(waiting, minute)));
+        more |= due <= minute;
+        return waiting.due(due);
     }
 
     private void forgetWithdrawn(List<Unit> swept) {
@@ -638,5 +697,6 @@ final class LiveDecisions {
             in.state().savePosition(new UnitStore.Position(minute + 1, start.cursor() + commands.size()));
         }
         in.state().publish(commands);
+        steps.save();
     }
 }

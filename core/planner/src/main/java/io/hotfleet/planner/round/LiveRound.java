@@ -18,6 +18,7 @@ import io.hotfleet.planner.state.LiveState;
 import io.hotfleet.planner.state.Liveness;
 import io.hotfleet.planner.state.NearbyUnits;
 import io.hotfleet.planner.state.WorkingSet;
+import io.hotfleet.planner.step.StepGate;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.unit.UnitStore;
@@ -106,6 +107,7 @@ final class LiveRound {
     ///
     /// @param swept units that decide again although nothing has woken them
     RoundResult decide(RolloutGates rollouts, List<Unit> swept) {
+        StepGate.wakeAnswered(in);
         // At least one, so that a steady stream of reports cannot starve the units that are only due.
         UnitStore.Due due = state.loadOverdue(in.minute() + 1, units.numbers(), Math.max(1, units.room()));
         units.add(due.units());

@@ -1,8 +1,10 @@
 package io.hotfleet.planner.slot;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.policy.Offer;
@@ -100,6 +102,24 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
             changes.put(carried.guest().machine(), marks -> withoutTurn(marks, OF_HOST, update));
         }
         changes.keySet().removeIf(other -> dependencies.claimedNodes(other).isEmpty());
+        units.changeMarks(changes);
+    }
+
+    /// A restart has ended before it was delivered, so no guest went down for it, and no claimant has used a turn.
+    public void undelivered(int machine, String update) {
+        Dependencies dependencies = in.topology().dependencies();
+        SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
+        changes.put(machine, marks -> withoutTurn(marks, OWN, update));
+        // Guests may still be returning from a restart that the host has just carried out.
+        UnitSnapshot unit = units.unit(in.topology().unitNumberOf(machine));
+        boolean hasRested = unit.state().restedFrom() + in.patience().grace() <= in.minute();
+        for (HostedMachines.Carried carried : dependencies.hosts().guestsOf(machine)) {
+            changes.put(carried.guest().machine(), marks -> withoutTurn(marks, OF_HOST, update)
+                    .without(mark -> hasRested
+                            && mark instanceof HostOutage outage
+                            && outage.host() == machine
+                            && marks.downSince() == Minutes.NEVER));
+        }
         units.changeMarks(changes);
     }
 

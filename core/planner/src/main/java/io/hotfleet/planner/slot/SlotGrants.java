@@ -69,10 +69,22 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
             granted.byUnit().forEach(in.state().slots()::put);
             wakeOrdered(granted.byUnit().keySet());
             markRestarts(candidates, rules.restraints());
+            noteInstallers(candidates);
         } else if (result instanceof Withdrawn withdrawn) {
             markWithdrawal(in.topology().find(withdrawn.machine()).orElseThrow());
         }
         return result;
+    }
+
+    /// A deferral does not show whether the installer has run, but that decides how long a step is kept.
+    private void noteInstallers(List<SlotCandidate> granted) {
+        for (SlotCandidate who : in.policy().allSteps().isEmpty() ? List.<SlotCandidate>of() : granted) {
+            AgentStep step = who.step();
+            Member member = who.member();
+            if (member != null && (step == null || step == AgentStep.APPLY)) {
+                in.state().steps().noteChange(member.number());
+            }
+        }
     }
 
     private void markWithdrawal(Member member) {

@@ -98,7 +98,9 @@ record SlotRules(
     Optional<Obstacle> withdrawal(SlotCandidate who, long minute) {
         UnitSnapshot unit = units.get(who.unit().number());
         Command open = unit.state().open();
-        return open == null || open.machine() != who.member().number()
+        return open == null
+                        || open.isWithheld()
+                        || open.machine() != who.member().number()
                 ? Optional.of(new Obstacle(WaitCode.WITHDRAWN_COMMAND, WaitText.COMMAND_CLOSED.of()))
                 : stops().of(unit, minute);
     }
@@ -216,6 +218,7 @@ record SlotRules(
         Command open = snapshot.state().open();
         if (open != null
                 && (open.reconnects()
+                        || open.isWithheld()
                         || who.member() == null
                         || open.machine() != who.member().number())) {
             return Optional.of(new Obstacle(WaitCode.NODE_REPORT, snapshot.awaited()));

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.state;
 
+import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.topology.FleetModel;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +29,9 @@ public interface FleetTransaction {
         return fleetTime().plus(live().clock().lasting(realSpan));
     }
 
+    /// Does not load the fleet's machines.
+    FleetPlan plan();
+
     /// Call it before the first change of the members or the policy.
     FleetModel model();
 
@@ -39,4 +43,6 @@ public interface FleetTransaction {
     MemberStore members();
 
     SlotStore slots();
+
+    StepStore steps();
 }

@@ -33,6 +33,9 @@ public interface LiveState extends UnitStore, StateReader {
 
     RequestStore requests();
 
+    @Override
+    StepStore steps();
+
     /// The machines that have a request, in order of number.
     List<Integer> requested();
 
@@ -44,7 +47,8 @@ public interface LiveState extends UnitStore, StateReader {
     @Override
     SignalBacklog backlog();
 
-    /// The first minute in which a unit is due; 0 while a report waits to be learned, and NEVER if no unit is due.
+    /// The first minute in which a unit is due; 0 while a report or the answer to a step waits to be learned, and NEVER
+    /// if no unit is due.
     long firstDue();
 
     /// Loads the units that are due before a minute, by due minute and then by number.

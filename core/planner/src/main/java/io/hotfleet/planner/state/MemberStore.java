@@ -35,6 +35,9 @@ public interface MemberStore {
     /// Those that exist.
     List<RegisteredCluster> clusters(Collection<String> names);
 
+    /// Those that exist, by name.
+    Map<String, RegisteredMachine> machines(List<String> names);
+
     List<RegisteredCluster> clustersListing(String node);
 
     /// Ignores case.

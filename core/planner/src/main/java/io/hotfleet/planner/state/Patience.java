@@ -42,7 +42,7 @@ public record Patience(long pause, long silence, long pickUp, Assumptions assume
     /// they need not.
     public Integer fencedUntil(UnitSnapshot unit, Dependencies dependencies, long minute) {
         Command open = unit.state().open();
-        if (!open.restart() || (unit.cluster() == null && !dependencies.hasMachine(open.machine()))) {
+        if (!open.mayHaveRestarted() || (unit.cluster() == null && !dependencies.hasMachine(open.machine()))) {
             return null;
         }
         return (int) Math.min(minute + deadline(open) - open.at(), Minutes.NEVER - 1);

@@ -26,6 +26,8 @@ public interface StateReader {
 
     BacklogReader backlog();
 
+    StepReader steps();
+
     /// @param units distinct and in ascending order
     List<UnitSnapshot> load(int[] units);
 

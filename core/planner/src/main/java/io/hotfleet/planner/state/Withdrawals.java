@@ -30,6 +30,9 @@ public interface Withdrawals {
     /// The same, also for commands that have been started. They are never forgotten, because a repair can take months.
     Result abandon(List<Request> requests);
 
+    /// Removes withheld commands, withdrawn or not. No report can answer them.
+    void discard(List<Request> requests);
+
     /// Lifts the fences that reports show to be unnecessary. Agents carry out one command after the other, so a fence
     /// ends with the answer to a later command, with the commanded installation of the same KB, or with any report
     /// after its time. OFFLINE and PROGRESS reports lift none.

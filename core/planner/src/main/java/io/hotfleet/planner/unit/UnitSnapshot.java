@@ -3,6 +3,7 @@ package io.hotfleet.planner.unit;
 import io.hotfleet.domain.message.InterruptionText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.MessageCode;
+import io.hotfleet.domain.message.StepText;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.planner.cluster.ClusterState;
 import io.hotfleet.planner.machine.Command;
@@ -67,6 +68,10 @@ public record UnitSnapshot(Unit unit, UnitState state, List<Node> nodes, Cluster
 
     /// Whose answer it waits for, as a person says it.
     public Message awaited() {
+        Command open = state.open();
+        if (open.isWithheld()) {
+            return StepText.STEPS_AWAITED.of(unit.member(open.machine()).name(), open.subject());
+        }
         return awaited(
                 switch (state.open().action()) {
                     case RECONNECT -> InterruptionText.RECONNECTION_AWAITED;
@@ -84,6 +89,11 @@ public record UnitSnapshot(Unit unit, UnitState state, List<Node> nodes, Cluster
     private Message awaited(MessageCode code) {
         Command open = state.open();
         return code.of(unit.member(open.machine()).name(), open.subject());
+    }
+
+    /// The same open command in another form.
+    public UnitSnapshot withOpen(Command open) {
+        return with(new UnitState(state.unit(), state.at(), state.due(), state.restedFrom(), state.deferrals(), open));
     }
 
     /// The snapshot after its open command was withdrawn.

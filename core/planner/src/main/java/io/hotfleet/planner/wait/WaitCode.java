@@ -58,7 +58,8 @@ public enum WaitCode {
     SUSPECTED_UPDATE(Trait.AWAITS_OUTCOME, Trait.HARM, Trait.STOPS_WORK, Trait.HOLDS_EXPEDITE, Trait.DELIBERATE),
     HOST_HELD(Trait.OWN_TROUBLE, Trait.FORBIDS_RESTART),
     QUESTION_OPEN(Trait.OWN_TROUBLE, Trait.STOPS_WORK, Trait.HOLDS_EXPEDITE, Trait.DELIBERATE),
-    WITNESS_UNKNOWN(Trait.OWN_TROUBLE, Trait.FORBIDS_RESTART, Trait.LASTING, Trait.DELIBERATE);
+    WITNESS_UNKNOWN(Trait.OWN_TROUBLE, Trait.FORBIDS_RESTART, Trait.LASTING, Trait.DELIBERATE),
+    STEP(Trait.OWN_TROUBLE);
 
     public enum Trait {
         /// The unit, or a machine that it depends on, is out of order. That says nothing about the update.

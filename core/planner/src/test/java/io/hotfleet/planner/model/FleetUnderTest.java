@@ -141,6 +141,8 @@ public interface FleetUnderTest {
 
     List<Command> feed();
 
+    StepRoutes steps();
+
     /// Returns why the slot is refused, or nothing if it is granted for [#LEASE].
     Optional<WaitCode> requestSlot(int machine, String holder);
 

@@ -339,6 +339,7 @@ public abstract class LiveStateContract {
                         "restraints",
                         "slots",
                         "withdrawals",
+                        "steps",
                         "liveness",
                         "position",
                         "pendingReports",
@@ -360,6 +361,7 @@ public abstract class LiveStateContract {
                 in.plan().blocks(),
                 in.state().position(),
                 in.state().pendingReports(),
+                in.state().steps().active(MACHINES),
                 in.state().liveness().neverSeen(List.of(1, 5)).get());
     }
 

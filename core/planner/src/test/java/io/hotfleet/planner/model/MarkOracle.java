@@ -5,6 +5,8 @@ import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.MarkEnd;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.OpenRequest;
+import io.hotfleet.planner.machine.StepDelay;
+import io.hotfleet.planner.machine.StepSkip;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.topology.MachineClaim;
 import io.hotfleet.planner.unit.Unit;
@@ -76,6 +78,8 @@ record MarkOracle(LiveContext in) {
             case Mark.Deferrals series -> series.last();
             case Mark.NotRemovable refusal -> refusal.at();
             case Mark.Unordered arrival -> arrival.at();
+            case StepDelay delay -> delay.answer().at();
+            case StepSkip skip -> skip.at();
             default -> throw new IllegalArgumentException(mark.toString());
         };
     }

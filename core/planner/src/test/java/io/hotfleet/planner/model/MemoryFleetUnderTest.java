@@ -53,6 +53,7 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
         this.fleet = new InMemoryLiveFleet("fleet", definition, Catalogue.of(releases), start);
         this.releases = new ArrayList<>(releases);
         this.now = start;
+        fleet.awaitScripts();
     }
 
     InMemoryLiveFleet fleet() {
@@ -99,6 +100,11 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
             new MarkOracle(fleet.context()).check();
         }
         return missed;
+    }
+
+    @Override
+    public StepRoutes steps() {
+        return new MemoryStepRoutes(fleet);
     }
 
     @Override

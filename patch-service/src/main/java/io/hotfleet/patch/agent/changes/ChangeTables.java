@@ -33,7 +33,7 @@ final class ChangeTables {
     private static final String COLUMNS = """
             select u.unit, u.at, u.due, u.rested_from, u.deferrals, u.command, u.command_at, u.command_machine, u.command_fix,
               u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, m.name, m.product,
-              u.command_others, n.kb, n.fix, n.marks, n.others
+              u.command_others, n.kb, n.fix, n.marks, n.others, u.command_withheld
             """;
 
     private static final Node.Fix[] FIXES = Node.Fix.values();

@@ -57,6 +57,7 @@ public final class FleetTables {
             "machine_request",
             "requested_machine",
             "slot",
+            "step_run",
             "approval",
             "fleet_record",
             "monthly_report",

@@ -16,10 +16,14 @@ import io.hotfleet.planner.machine.OtherLedger.Returned;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.machine.RequestStep;
+import io.hotfleet.planner.machine.StepAnswer;
+import io.hotfleet.planner.machine.StepDelay;
+import io.hotfleet.planner.machine.StepSkip;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -141,6 +145,17 @@ public final class NodeCodec {
                         unless(NONE, parts[2]),
                         soon);
             }
+            case "STEP_DELAY" -> {
+                String[] parts = subject.split(" ", 5);
+                String note = URLDecoder.decode(parts[4], StandardCharsets.UTF_8);
+                StepAnswer answer =
+                        new StepAnswer(StepAnswer.Result.valueOf(parts[1].toUpperCase(Locale.ROOT)), note, at);
+                yield new StepDelay(parts[0], answer, Long.parseLong(parts[2]), Integer.parseInt(parts[3]));
+            }
+            case "STEP_SKIP" -> {
+                String[] parts = subject.split(" ", 2);
+                yield new StepSkip(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8), at);
+            }
             case "REPORT_ONLY" -> new Mark.ReportOnly(at);
             case "RECONNECT_SCRIPT" -> new Mark.ReconnectScript();
             case "INTERRUPTED" -> {
@@ -209,6 +224,19 @@ public final class NodeCodec {
                         one.pending().ran(),
                         word(one.pending().machines()),
                         word(one.pending().vms()));
+            // The result is in lower case, because marks have the same names.
+            case StepDelay one ->
+                words(
+                        "STEP_DELAY",
+                        one.answer().at(),
+                        false,
+                        one.step(),
+                        one.answer().result().name().toLowerCase(Locale.ROOT),
+                        one.since(),
+                        one.failures(),
+                        URLEncoder.encode(one.answer().note(), StandardCharsets.UTF_8));
+            case StepSkip one ->
+                words("STEP_SKIP", one.at(), false, one.step(), URLEncoder.encode(one.user(), StandardCharsets.UTF_8));
             case Mark.ReportOnly one -> words("REPORT_ONLY", one.at(), false, NONE);
             case Mark.ReconnectScript _ -> words("RECONNECT_SCRIPT", 0, false, NONE);
             case Interruption one ->

@@ -37,7 +37,7 @@ public record RestoreTables(Transaction transaction, int fleet) implements Resto
               returning o.unit)
             update unit set command = null, command_at = null, command_machine = null, command_fix = null,
               command_kb = null, command_hotpatch = null, command_restart = null, command_roles = null,
-              command_reason = null, command_others = null, due = $2
+              command_reason = null, command_others = null, command_withheld = null, due = $2
             where fleet = $1 and unit = any (array(select unit from withdrawn))""";
 
     private static final String AWAITED =
@@ -80,6 +80,7 @@ public record RestoreTables(Transaction transaction, int fleet) implements Resto
 
     @Override
     public void withdrawCommands(long minute) {
+        new StepRunTables(transaction, fleet).noteChangeOfAll();
         transaction.write(RETURN_SLOTS, fleet);
         transaction.write(WITHDRAW, fleet, (int) minute);
         new OpenCommands(transaction, fleet).tell();

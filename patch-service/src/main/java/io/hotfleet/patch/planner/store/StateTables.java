@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ObjIntConsumer;
 
 /// Reads what reports change: units, nodes, clusters. Columns are read by place, rows by the thousand.
@@ -33,11 +34,13 @@ public final class StateTables {
             Map.of(Reason.Due.UNDO, Action.UNINSTALL, Reason.Due.RECONNECT, Action.RECONNECT);
     private static final String UNIT_COLUMNS = """
             select unit, at, due, rested_from, deferrals, command, command_at, command_machine, command_fix, command_kb,
-              command_hotpatch, command_restart, command_roles, command_reason, command_others from unit where fleet = $1 and\s""";
+              command_hotpatch, command_restart, command_roles, command_reason, command_others, command_withheld
+            from unit where fleet = $1 and\s""";
     private static final String UNITS = UNIT_COLUMNS + "unit = any($2)";
     private static final String UNITS_DUE = """
             select u.unit, u.at, u.due, u.rested_from, u.deferrals, u.command, u.command_at, u.command_machine, u.command_fix,
-              u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, u.command_others
+              u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, u.command_others,
+              u.command_withheld
             from (select unit, due from unit_due where fleet = $1 and due < $2 order by due, unit limit $3) d
               cross join lateral (select * from unit where fleet = $1 and unit = d.unit offset 0) u
             order by d.due, d.unit""";
@@ -132,7 +135,8 @@ public final class StateTables {
                 row.getBoolean(11),
                 row.getInteger(12),
                 reason,
-                others == null ? List.of() : List.of(others.split(",", -1)));
+                others == null ? List.of() : List.of(others.split(",", -1)),
+                Objects.requireNonNullElse(row.getInteger("command_withheld"), 0));
     }
 
     private Node node(Row row) {

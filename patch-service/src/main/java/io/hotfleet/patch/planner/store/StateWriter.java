@@ -27,16 +27,18 @@ public final class StateWriter {
     private static final String UNITS = """
             insert into unit as u (fleet, unit, ring, at, due, rested_from, command, command_at, command_machine,
               command_fix, command_kb, command_hotpatch, command_restart, command_roles, command_reason, deferrals,
-              command_others)
+              command_others, command_withheld)
             select $1, n.* from unnest($2::int[], $3::int[], $4::int[], $5::int[], $6::int[], $7::bigint[], $8::int[],
-              $9::int[], $10::bool[], $11::text[], $12::bool[], $13::bool[], $14::int[], $15::text[], $16::int[], $17::text[]) n
+              $9::int[], $10::bool[], $11::text[], $12::bool[], $13::bool[], $14::int[], $15::text[], $16::int[], $17::text[],
+              $18::int[]) n
             on conflict (fleet, unit) do update set at = excluded.at, due = excluded.due,
               rested_from = excluded.rested_from, command = excluded.command,
               command_at = excluded.command_at, command_machine = excluded.command_machine,
               command_fix = excluded.command_fix, command_kb = excluded.command_kb,
               command_hotpatch = excluded.command_hotpatch, command_restart = excluded.command_restart,
               command_roles = excluded.command_roles, command_reason = excluded.command_reason,
-              deferrals = excluded.deferrals, command_others = excluded.command_others""";
+              deferrals = excluded.deferrals, command_others = excluded.command_others,
+              command_withheld = excluded.command_withheld""";
     private static final String NODES = """
             insert into node as o (fleet, machine, seq, kb, baseline, on_track, online, fix, failed_kb, failures, retry_at,
               restarts, hotpatches, down_seconds, vbs, hooks, patch_kib, retained_kib, can_uninstall,
@@ -103,7 +105,8 @@ public final class StateWriter {
                 c.of(s -> open(s, Command::drainRoles), Integer[]::new),
                 c.of(s -> open(s, o -> o.reason().code()), String[]::new),
                 c.ints(s -> s.state().deferrals()),
-                c.of(s -> open(s, o -> o.others().isEmpty() ? null : String.join(",", o.others())), String[]::new));
+                c.of(s -> open(s, o -> o.others().isEmpty() ? null : String.join(",", o.others())), String[]::new),
+                c.of(s -> open(s, o -> o.isWithheld() ? Integer.valueOf(o.withheld()) : null), Integer[]::new));
     }
 
     public void nodes(List<Node> all) {

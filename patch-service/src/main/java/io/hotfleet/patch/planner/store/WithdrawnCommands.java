@@ -131,6 +131,12 @@ public record WithdrawnCommands(Transaction transaction, int fleet) implements W
     }
 
     @Override
+    public void discard(List<Request> requests) {
+        new OpenCommands(transaction, fleet)
+                .remove(requests.stream().map(Request::command).toList());
+    }
+
+    @Override
     public void lift(List<NodeReport> reports, ToIntFunction<NodeReport> unit) {
         Columns<NodeReport> c = new Columns<>(reports.stream()
                 .filter(report -> report.outcome() != Outcome.OFFLINE && report.outcome() != Outcome.PROGRESS)

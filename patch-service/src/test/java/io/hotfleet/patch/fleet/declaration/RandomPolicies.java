@@ -9,6 +9,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.SettingType;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.UpdateStep;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,13 @@ record RandomPolicies(SplittableRandom random) {
                 any(
                         FailureGate.AUTO,
                         new FailureGate(any(null, 0, 3, Integer.MAX_VALUE), any(null, 0.0, 1e-7, 100.0 / 3, 100.0)));
+            case SettingType.Steps() ->
+                some(() -> new UpdateStep(
+                        any("backup", "no", "a-1"),
+                        any(null, List.of(name())),
+                        any(null, 1, 90, 240),
+                        any(null, 0, 2_880),
+                        any(null, UpdateStep.IfUnanswered.WAIT, UpdateStep.IfUnanswered.CONTINUE)));
             case SettingType.Checks() ->
                 some(() -> random.nextBoolean()
                         ? new HealthCheck(any("ldap", "1", "no"), any(null, name()), any(1, 65_535), null, null)

@@ -19,6 +19,9 @@ import io.hotfleet.planner.machine.OtherLedger;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.machine.RequestStep;
+import io.hotfleet.planner.machine.StepAnswer;
+import io.hotfleet.planner.machine.StepDelay;
+import io.hotfleet.planner.machine.StepSkip;
 import io.hotfleet.postgres.Database;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -118,6 +121,9 @@ class NodeCodecTest extends LiveTest {
                     new Event(Kind.STARTED, null, 7, false),
                     new Event(Kind.DEFERRED, "KB2", 8, false),
                     new Mark.Deferrals(ReportMeaning.ReportCode.RESTART_PENDING, "no RESTART_NOW 100%", 2, 8, 3),
+                    new StepDelay("snapshot", new StepAnswer(StepAnswer.Result.UNANSWERED, "", 9), 4, 2),
+                    new StepDelay("backup", new StepAnswer(StepAnswer.Result.NOT_YET, "job 7 läuft + 5%", 9), 9, 0),
+                    new StepSkip("snapshot", "issuer#id (Anna Müller)", 7),
                     new Mark.ReportOnly(7),
                     new Event(Kind.OVERDUE, "KB2", 8, false),
                     new Event(Kind.OUTSIDE_CLUSTER, "KB2", 8, false),

@@ -61,6 +61,9 @@ class AuditedTest {
                         // they only continue or end a recorded sign-in
                         "SessionResource.end",
                         "SessionResource.token",
+                        // steps have a history of their own
+                        "StepResource.answer",
+                        "StepResource.fetch",
                         // it arrives every minute
                         "AlertResource.heartbeat",
                         // nodes ask until they may

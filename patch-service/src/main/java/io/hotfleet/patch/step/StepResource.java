@@ -1,0 +1,104 @@
+package io.hotfleet.patch.step;
+
+import io.hotfleet.patch.fleet.LiveFleets;
+import io.hotfleet.patch.fleet.Refusals;
+import io.hotfleet.planner.machine.StepAnswer;
+import io.hotfleet.planner.step.StepItems;
+import io.hotfleet.rest.CurrentCaller;
+import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.JsonBody;
+import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+@Path("/api/v1/fleets/{fleet}/steps/{step}")
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Steps", description = "Work that outside scripts do before and after a machine's update")
+@RunOnVirtualThread
+class StepResource {
+    static final String PHASE = "before|afterwards";
+    private static final int ITEMS_MAX = 100;
+
+    private final LiveFleets fleets;
+    private final CurrentCaller caller;
+
+    StepResource(LiveFleets fleets, CurrentCaller caller) {
+        this.fleets = fleets;
+        this.caller = caller;
+    }
+
+    record FetchedItems(List<StepItem> items) {}
+
+    @JsonBody
+    record StepAnswerBody(
+            @NotNull @Pattern(regexp = "done|failed|not-yet")
+            String result,
+
+            @Size(max = StepAnswer.NOTE_CHARACTERS_MAX) @Nullable
+            String note) {}
+
+    @POST
+    @Path("fetch")
+    @Operation(
+            summary = "Fetch the items of a step that are due",
+            description =
+                    "An item is returned until it has an answer, so fetch only as many as you begin at once."
+                            + " Once the phase `before` has been fetched, its `afterwards` follows whatever happens to the command.")
+    public FetchedItems fetch(
+            @PathParam("fleet") FleetId fleet,
+            @PathParam("step") String step,
+            @RestQuery @DefaultValue("10") @Min(1) @Max(ITEMS_MAX) int limit) {
+        requireStep(step);
+        List<StepItems.Item> items =
+                Refusals.translating(() -> fleets.beside(fleet, in -> new StepItems(in, step).fetch(limit)));
+        return new FetchedItems(items.stream().map(StepItem::of).toList());
+    }
+
+    @PUT
+    @Path("items/{id}/{phase}")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary = "Answer an item of a step",
+            description = "The first answer to `before` counts, and is also stored if it comes after the deadline."
+                    + " `afterwards` is offered again until it is `done`. Returns 404 for an item that was never"
+                    + " fetched, and 409 for an `afterwards` that is not due.")
+    public void answer(
+            @PathParam("fleet") FleetId fleet,
+            @PathParam("step") String step,
+            @PathParam("id") String id,
+            @PathParam("phase") @Pattern(regexp = PHASE) String phase,
+            @NotNull StepAnswerBody body) {
+        requireStep(step);
+        StepItems.Phase half = StepItems.Phase.valueOf(phase.toUpperCase(Locale.ROOT));
+        StepAnswer.Result result =
+                StepAnswer.Result.valueOf(body.result().toUpperCase(Locale.ROOT).replace('-', '_'));
+        String note = Objects.requireNonNullElse(body.note(), "");
+        Refusals.translating(() -> fleets.beside(fleet, in -> new StepItems(in, step).answer(id, half, result, note)));
+    }
+
+    private void requireStep(String step) {
+        if (caller.get().isOfOtherSteps(step)) {
+            throw new ProblemException(ProblemType.FORBIDDEN, "The token is not valid for this step.");
+        }
+    }
+}
