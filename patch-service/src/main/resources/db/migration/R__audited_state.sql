@@ -76,12 +76,13 @@ begin
                     where p.fleet = r.fleet and p.request = r.id order by machine limit 100) p) as first_machines
             from fleet f join machine_request r using (fleet) where f.id = $2 and r.id = $3[1]) s;
     when 'step' then return query
-        -- the line of a skip in `marks` is: STEP_SKIP minute false step user
-        select $3[1] || '/' || $3[2], json_build_object(
-            'skips_before', coalesce(n.marks ~ ('(?n)^STEP_SKIP \d+ false ' || substring($3[2] from '^[a-z0-9-]+$') || ' '), false),
+        -- the key is machine/step, and the line of a skip in `marks` is: STEP_SKIP minute false step user
+        select $3[1], json_build_object(
+            'skips_before', coalesce(n.marks ~ ('(?n)^STEP_SKIP \d+ false ' || substring($3[1] from '/([a-z0-9-]+)$') || ' '), false),
             'owed_afterwards', (select json_agg(s.before_note order by s.command) from step_run s
-                where s.fleet = f.fleet and s.state = 'OWED' and s.step = $3[2] and s.subject::json ->> 'machine' = $3[1]))
-        from fleet f left join machine m on m.fleet = f.fleet and m.name = $3[1]
+                where s.fleet = f.fleet and s.state = 'OWED' and s.step = split_part($3[1], '/', 2)
+                    and s.subject::json ->> 'machine' = split_part($3[1], '/', 1)))
+        from fleet f left join machine m on m.fleet = f.fleet and m.name = split_part($3[1], '/', 1)
             left join node n on n.fleet = m.fleet and n.machine = m.machine
         where f.id = $2;
     when 'block' then return query

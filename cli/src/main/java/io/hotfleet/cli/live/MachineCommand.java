@@ -9,6 +9,7 @@ import io.hotfleet.api.MachineDetails;
 import io.hotfleet.api.MachinePage;
 import io.hotfleet.api.MachinePlacement;
 import io.hotfleet.api.MachineRow;
+import io.hotfleet.api.MachineSteps;
 import io.hotfleet.api.MachineView;
 import io.hotfleet.api.ReportedUpdate;
 import io.hotfleet.api.SlotOutlook;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Parameters;
             MachineAction.Restart.class,
             MachineRepair.Accept.class,
             MachineRepair.Reset.class,
+            SkipStepCommand.class,
             RecordCommand.class
         })
 public final class MachineCommand {
@@ -218,6 +220,7 @@ public final class MachineCommand {
             shown.putArray("clusters").addAll(clusters.json());
             shown.putArray("groups").addAll(groups.json());
             shown.set("outlook", outlook);
+            shown.set("steps", fleet.get("/machines/" + machine + "/steps?limit=" + UPDATES_SHOWN));
             shown.set("placement", fleet.get("/machines/" + machine + "/placement"));
             print(shown, () -> {
                 Terminal.field("Machine", name);
@@ -237,6 +240,7 @@ public final class MachineCommand {
                 explanation(details.explanation(), details.machine().cumulativeOnly());
                 SecurityText.printOffered(details.offered());
                 updates(updates.items());
+                StepLines.print(Responses.read(shown.get("steps"), MachineSteps.class));
             });
             return fleet.checkFacts(details.factsState());
         }

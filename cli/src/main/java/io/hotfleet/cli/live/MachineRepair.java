@@ -32,7 +32,11 @@ abstract class MachineRepair extends LiveCommand {
     @Override
     final int run(Deployment deployment) {
         FleetApi fleet = deployment.fleet(option.orFirstOfTwo(arguments));
-        return repair(deployment, fleet, MachineCommand.Show.spelling(fleet, arguments.getLast()));
+        return repair(deployment, fleet, spelling(fleet, arguments.getLast()));
+    }
+
+    String spelling(FleetApi fleet, String typed) {
+        return MachineCommand.Show.spelling(fleet, typed);
     }
 
     abstract int repair(Deployment deployment, FleetApi fleet, String machine);

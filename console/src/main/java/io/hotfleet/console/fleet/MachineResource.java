@@ -4,6 +4,7 @@ import io.hotfleet.api.AgentCondition;
 import io.hotfleet.api.MachineDetails;
 import io.hotfleet.api.MachinePlacement;
 import io.hotfleet.api.MachineRow;
+import io.hotfleet.api.MachineSteps;
 import io.hotfleet.api.MachineView;
 import io.hotfleet.api.OfferedUpdate;
 import io.hotfleet.api.ReportedUpdate;
@@ -64,6 +65,7 @@ class MachineResource {
             boolean pod,
             SlotOutlook outlook,
             List<OfferedUpdate> offered,
+            MachineSteps updateSteps,
             MachinePlacement placement)
             implements TemplateInstance {}
 
@@ -86,6 +88,7 @@ class MachineResource {
                 pods.run(fleet),
                 restraints.outlook(fleet, name),
                 details.offered(),
+                restraints.steps(fleet, name),
                 rollouts.placement(fleet, name));
     }
 
@@ -106,6 +109,17 @@ class MachineResource {
     public Response acceptRoles(
             @PathParam("fleet") String fleet, @PathParam("machine") String machine, @RestForm List<String> role) {
         inventory.accept(fleet, machine, new AgentCondition.AcceptedRoles(role));
+        return Address.seeOther("/fleets/{fleet}/machines/{machine}", fleet, machine);
+    }
+
+    @POST
+    @Path("skipped-steps")
+    public Response skipStep(
+            @PathParam("fleet") String fleet,
+            @PathParam("machine") String machine,
+            @RestForm String step,
+            @RestForm String phase) {
+        restraints.skipStep(fleet, machine, Address.required("step", step), Address.required("phase", phase));
         return Address.seeOther("/fleets/{fleet}/machines/{machine}", fleet, machine);
     }
 

@@ -135,6 +135,7 @@ class MonthlyReportResource {
                         0,
                         List.of(),
                         null,
+                        List.of(),
                         List.of()),
                 page.zone());
     }

@@ -2,6 +2,7 @@ package io.hotfleet.console.fleet;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.api.BlockView;
+import io.hotfleet.api.MachineSteps;
 import io.hotfleet.api.RingSchedule;
 import io.hotfleet.api.SlotOutlook;
 import io.hotfleet.console.session.AsViewer;
@@ -14,6 +15,7 @@ import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -51,6 +53,19 @@ interface Restraints {
     @GET
     @Path("slots")
     Page<RestartSlot> slots(@PathParam("fleet") String fleet, @QueryParam("after") String after);
+
+    @GET
+    @Path("machines/{machine}/steps")
+    @ClientQueryParam(name = "limit", value = "30")
+    MachineSteps steps(@PathParam("fleet") String fleet, @PathParam("machine") String machine);
+
+    @POST
+    @Path("machines/{machine}/steps/{step}/skip")
+    void skipStep(
+            @PathParam("fleet") String fleet,
+            @PathParam("machine") String machine,
+            @PathParam("step") String step,
+            @QueryParam("phase") String phase);
 
     @GET
     @Path("slots/{machine}")

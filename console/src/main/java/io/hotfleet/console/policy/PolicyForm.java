@@ -22,7 +22,8 @@ record PolicyForm(
         String failuresMax,
         String failuresPercent,
         boolean shortSoak,
-        RingsForm rings) {
+        RingsForm rings,
+        StepsForm steps) {
 
     private static final FailureGate NO_LIMIT = new FailureGate(null, null);
 
@@ -34,7 +35,8 @@ record PolicyForm(
                 plain(gate.number()),
                 plain(gate.sharePercent()),
                 policy.soakWarning().isPresent(),
-                RingsForm.of(policy));
+                RingsForm.of(policy),
+                StepsForm.of(policy));
     }
 
     static PolicyForm of(Fields fields) {
@@ -47,7 +49,8 @@ record PolicyForm(
                 fields.text("failuresMax"),
                 fields.text("failuresPercent"),
                 false,
-                RingsForm.of(fields));
+                RingsForm.of(fields),
+                StepsForm.of(fields));
     }
 
     /// @param part the name of a [PolicySetting.FormPart]
@@ -72,6 +75,7 @@ record PolicyForm(
                 .with(PolicySetting.FAILURE_GATE, gate.equals(NO_LIMIT) ? withoutLimit : gate)
                 .with(PolicySetting.EXTRA_WINDOWS, rings.enteredExtraWindows(current))
                 .with(PolicySetting.RINGS, rings.enteredRings(current))
+                .with(PolicySetting.STEPS, steps.entered(current))
                 .with(PolicySetting.ORDER, rings.enteredOrder(current))
                 .with(
                         PolicySetting.RING_WINDOWS,

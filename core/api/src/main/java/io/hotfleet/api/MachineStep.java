@@ -5,6 +5,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.StepAnswer;
 import io.hotfleet.planner.machine.StepRun;
 import java.time.Instant;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,9 @@ public record MachineStep(
         OFFERED,
         /// Its command has not ended.
         WAITING,
-        /// Its "afterwards" is owed, now or later.
+        /// Its "afterwards" is not due yet, or waits while the machine is harmed.
+        KEPT,
+        /// Its "afterwards" is due.
         OWED,
         CLOSED
     }
@@ -49,13 +52,22 @@ public record MachineStep(
         }
     }
 
-    public static MachineStep of(StepRun run) {
+    private static StepState state(StepRun run, long minute) {
+        return switch (run.state()) {
+            case OFFERED -> StepState.OFFERED;
+            case WAITING -> StepState.WAITING;
+            case OWED -> Objects.requireNonNull(run.cleanUp()).due() > minute ? StepState.KEPT : StepState.OWED;
+            case CLOSED -> StepState.CLOSED;
+        };
+    }
+
+    public static MachineStep of(StepRun run, long minute) {
         StepRun.Offer offer = run.offer();
         StepRun.CleanUp cleanUp = run.cleanUp();
         return new MachineStep(
                 offer.id(),
                 offer.step(),
-                StepState.valueOf(run.state().name()),
+                state(run, minute),
                 offer.kb(),
                 Minutes.instant(offer.at()),
                 Answer.of(run.before()),

@@ -140,6 +140,7 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/machines/{machine}/steps viewer
             POST   /api/v1/fleets/{fleet}/machines/{machine}/steps/{step}/skip operator
             POST   /api/v1/fleets/{fleet}/steps/{step}/fetch operator,step
+            POST   /api/v1/fleets/{fleet}/steps/{step}/answers operator,step
             PUT    /api/v1/fleets/{fleet}/steps/{step}/items/{id}/{phase} operator,step
             GET    /api/v1/fleets/{fleet}/map viewer
             GET    /api/v1/fleets/{fleet}/map/outlook viewer

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jose4j.jwk.RsaJsonWebKey;
 import org.jose4j.jwk.RsaJwkGenerator;
 import org.jose4j.jws.AlgorithmIdentifiers;
@@ -37,6 +38,25 @@ class TokenVerifierTest {
         String token = SigningKey.of(key.secret()).token(OPERATOR, HOUR);
 
         assertThat(verifier.verify(token)).isEqualTo(OPERATOR);
+    }
+
+    @Test
+    void aStepsTokenCanOnlyFetchAndAnswerItsOwnStep() {
+        Caller script = verifier.verify(key.token(Caller.step("runner", "contoso", "snapshot"), HOUR));
+        Caller nameless = verifier.verify(key.token(new Caller("runner", Set.of(Role.STEP), Set.of("contoso")), HOUR));
+
+        assertThat(script.isOfOtherSteps("snapshot")).isFalse();
+        assertThat(script.isOfOtherSteps("backup")).isTrue();
+        assertThat(nameless.isOfOtherSteps("snapshot")).isTrue();
+        assertThat(OPERATOR.isOfOtherSteps("backup")).isFalse();
+        assertThat(Stream.of("licensing-service", "patch-service", "node-simulator")
+                        .flatMap(service -> Operations.of(service).rows().stream())
+                        .filter(row -> row.allows(script))
+                        .map(Operation::path))
+                .containsExactly(
+                        "/api/v1/fleets/{fleet}/steps/{step}/fetch",
+                        "/api/v1/fleets/{fleet}/steps/{step}/answers",
+                        "/api/v1/fleets/{fleet}/steps/{step}/items/{id}/{phase}");
     }
 
     @Test

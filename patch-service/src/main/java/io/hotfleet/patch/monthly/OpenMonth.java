@@ -115,7 +115,8 @@ record OpenMonth(
                         .size(),
                 TableFindings.of(plan.definition().policy().tables()).leftOut().stream()
                         .filter(name -> in.known().topology().find(name).isEmpty())
-                        .toList());
+                        .toList(),
+                new MonthSteps(in).between(from, end));
     }
 
     private static boolean isAutomaticHold(MonthlyRecord one) {

@@ -3,7 +3,7 @@ package io.hotfleet.patch.step;
 import io.hotfleet.api.MachineSteps;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.planner.machine.Member;
-import io.hotfleet.planner.machine.StepDelay;
+import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.step.StepSkips;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.CurrentCaller;
@@ -22,7 +22,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -54,17 +54,19 @@ class MachineStepResource {
                     .find(machine)
                     .orElseThrow(() -> new ProblemException(
                             ProblemType.MACHINE_NOT_FOUND, "The fleet has no machine '%s'.".formatted(machine)));
-            StepDelay delay = in.members().nodes(List.of(member.number())).values().stream()
-                    .flatMap(node -> Stream.ofNullable(node.marks().first(StepDelay.class)))
-                    .findAny()
-                    .orElse(null);
-            return MachineSteps.of(in.steps().latest(member.number(), limit), delay);
+            Node node = Objects.requireNonNull(
+                    in.members().nodes(List.of(member.number())).get(member.number()));
+            return MachineSteps.of(
+                    in.plan().definition().policy().stepsFor(member.roles()),
+                    in.steps().latest(member.number(), limit),
+                    node.marks(),
+                    in.minute());
         });
     }
 
     @POST
-    @Path("{step}/skip")
     @Audited("step")
+    @Path("{step}/skip")
     @Operation(
             summary = "Skip a step for a machine",
             description = "With the phase `before`, the machine's withheld or next command does not wait for the step."

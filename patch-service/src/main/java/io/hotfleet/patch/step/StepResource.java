@@ -10,6 +10,7 @@ import io.hotfleet.rest.JsonBody;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 class StepResource {
     static final String PHASE = "before|afterwards";
+    private static final String RESULT = "done|failed|not-yet";
     private static final int ITEMS_MAX = 100;
 
     private final LiveFleets fleets;
@@ -51,11 +53,34 @@ class StepResource {
 
     @JsonBody
     record StepAnswerBody(
-            @NotNull @Pattern(regexp = "done|failed|not-yet")
-            String result,
+            @NotNull @Pattern(regexp = RESULT) String result,
 
             @Size(max = StepAnswer.NOTE_CHARACTERS_MAX) @Nullable
             String note) {}
+
+    record StepItemBody(
+            @NotNull String id,
+            @NotNull @Pattern(regexp = PHASE) String phase,
+            @NotNull @Pattern(regexp = RESULT) String result,
+
+            @Size(max = StepAnswer.NOTE_CHARACTERS_MAX) @Nullable
+            String note) {
+
+        StepItems.Answer answer() {
+            return new StepItems.Answer(
+                    id,
+                    StepItems.Phase.valueOf(phase.toUpperCase(Locale.ROOT)),
+                    StepAnswer.Result.valueOf(result.toUpperCase(Locale.ROOT).replace('-', '_')),
+                    Objects.requireNonNullElse(note, ""));
+        }
+    }
+
+    @JsonBody
+    record StepAnswersBody(@NotNull @Size(max = ITEMS_MAX) List<@NotNull @Valid StepItemBody> items) {}
+
+    record RefusedAnswer(String id, String detail) {}
+
+    record RefusedAnswers(List<RefusedAnswer> refused) {}
 
     @POST
     @Path("fetch")
@@ -89,11 +114,30 @@ class StepResource {
             @PathParam("phase") @Pattern(regexp = PHASE) String phase,
             @NotNull StepAnswerBody body) {
         requireStep(step);
-        StepItems.Phase half = StepItems.Phase.valueOf(phase.toUpperCase(Locale.ROOT));
-        StepAnswer.Result result =
-                StepAnswer.Result.valueOf(body.result().toUpperCase(Locale.ROOT).replace('-', '_'));
-        String note = Objects.requireNonNullElse(body.note(), "");
-        Refusals.translating(() -> fleets.beside(fleet, in -> new StepItems(in, step).answer(id, half, result, note)));
+        List<StepItems.Answer> answers = List.of(new StepItemBody(id, phase, body.result(), body.note()).answer());
+        fleets.beside(fleet, in -> new StepItems(in, step).answer(answers)).forEach((answer, refusal) -> {
+            throw new ProblemException(Refusals.type(refusal), String.valueOf(refusal.getMessage()));
+        });
+    }
+
+    @POST
+    @Path("answers")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary = "Answer up to 100 items of a step at once",
+            description = "Each answer is treated like a single one. Those that would get 404 or 409 are returned, and"
+                    + " the others are stored.")
+    public RefusedAnswers answerAll(
+            @PathParam("fleet") FleetId fleet, @PathParam("step") String step, @NotNull StepAnswersBody body) {
+        requireStep(step);
+        List<StepItems.Answer> answers =
+                body.items().stream().map(StepItemBody::answer).toList();
+        return new RefusedAnswers(
+                fleets.beside(fleet, in -> new StepItems(in, step).answer(answers)).entrySet().stream()
+                        .map(refused -> new RefusedAnswer(
+                                refused.getKey().id(),
+                                String.valueOf(refused.getValue().getMessage())))
+                        .toList());
     }
 
     private void requireStep(String step) {

@@ -7,15 +7,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.patch.leadership.Terms;
+import io.hotfleet.patch.step.StepCleaner;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.model.FleetUnderTest;
+import io.hotfleet.planner.model.MemoryFleetUnderTest;
 import io.hotfleet.planner.model.StepContract;
+import io.hotfleet.planner.model.StepHistories;
 import io.hotfleet.planner.model.StepRoutes;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.step.StepItems;
 import io.quarkus.test.junit.QuarkusTest;
+import jakarta.enterprise.inject.spi.CDI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +103,29 @@ class PostgresStepsTest extends StepContract {
     }
 
     @Test
+    void aBatchStoresItsValidAnswersAndReturnsTheOthers() {
+        start();
+        String answers =
+                """
+                {"items": [{"id": "%s", "phase": "before", "result": "done"},
+                           {"id": "%s", "phase": "afterwards", "result": "done"},
+                           {"id": "7-7", "phase": "before", "result": "done"}]}""".formatted(find("backup", "c-1").id(), find("backup", "erp").id());
+
+        assertThat(Api.post(path("/steps/backup/answers"), answers.replace("afterwards", "later"))
+                        .status())
+                .isEqualTo(400);
+        assertThat(Api.post(path("/steps/backup/answers"), "{\"items\": [null]}")
+                        .status())
+                .isEqualTo(400);
+        JsonNode refused = Api.post(path("/steps/backup/answers"), answers).ok();
+        fleet.round();
+
+        assertThat(refused.findValuesAsText("id"))
+                .containsExactly(find("backup", "erp").id(), "7-7");
+        assertThat(fleet.feed()).extracting(Command::machine).containsExactly(1);
+    }
+
+    @Test
     void stepsAreRefusedWithAnotherInstaller() {
         start();
 
@@ -124,6 +154,44 @@ class PostgresStepsTest extends StepContract {
                 .containsExactlyInAnyOrder("snapshot failed no space left", "backup done note of backup");
         assertThat(Api.get("audit?fleet=" + rest.steps().driver().id()).toString())
                 .contains("/machines/erp/steps/snapshot/skip", "erp/snapshot", "skips_before");
+    }
+
+    @Test
+    void theMonthlyReportHasTheDeliveredStepsWhichOutlastTheOthers() {
+        Command command = deliver();
+        pass(20);
+        report(command, NodeReport.Outcome.RESTARTED);
+        answer("backup", "erp", DONE);
+        String month = Api.get(path("/monthly-reports")).at("/items/0/month").asText();
+
+        JsonNode steps = Api.get(path("/monthly-reports/" + month)).get("steps");
+        String undelivered =
+                Api.get(path("/machines/c-1/steps")).at("/items/0/id").asText();
+        pass(120);
+        assertThat(Api.put(path("/steps/backup/items/" + undelivered + "/afterwards"), Map.of("result", "done"))
+                        .status())
+                .isEqualTo(204);
+        pass(8 * 1_440);
+        CDI.current()
+                .select(StepCleaner.class)
+                .get()
+                .clean(CDI.current().select(Terms.class).get().begin("cleaner"));
+
+        assertThat(steps.valueStream()
+                        .filter(step -> step.get("machine").asText().equals("erp")))
+                .extracting(step -> step.get("note").asText() + " " + step.get("owed") + " " + step.has("undone"))
+                .containsExactly("note of backup false true", "note of snapshot true false");
+        assertThat(Api.get(path("/machines/erp/steps")).get("items").findValuesAsText("state"))
+                .containsExactlyInAnyOrder("CLOSED", "OWED");
+        assertThat(Api.get(path("/machines/c-1/steps")).findValuesAsText("id")).doesNotContain(undelivered);
+    }
+
+    @Test
+    void aHistoryWithStepsGivesTheSameCommandsAsInMemory() {
+        long seed = Long.getLong("seed", 1);
+
+        assertThat(StepHistories.trace(seed, this::create))
+                .isEqualTo(StepHistories.trace(seed, MemoryFleetUnderTest::hurrying));
     }
 
     private String path(String below) {

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -174,7 +175,11 @@ public record TableChoices(
         List<String> kept = keep.stream()
                 .filter(entry -> entry.startsWith(GROUP) || entry.startsWith(SHEET) || entry.startsWith(CELL))
                 .toList();
-        return List.of(Set.copyOf(columns), Set.copyOf(leaveOut), Set.copyOf(kept), Set.copyOf(values));
+        Set<String> mappings = columns.stream()
+                .filter(Objects::nonNull)
+                .map(entry -> TableEdit.ofColumn(entry).text())
+                .collect(Collectors.toSet());
+        return List.of(mappings, Set.copyOf(leaveOut), Set.copyOf(kept), Set.copyOf(values));
     }
 
     private static boolean isValid(@Nullable OtherRing other) {

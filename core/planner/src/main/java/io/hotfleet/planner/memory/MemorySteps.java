@@ -12,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -112,8 +111,10 @@ final class MemorySteps implements StepStore {
     }
 
     @Override
-    public Optional<StepRun> lock(String step, long command) {
-        return Optional.ofNullable(all.get(new Key(command, step)));
+    public List<StepRun> lock(String step, List<Long> commands) {
+        return commands.stream()
+                .flatMap(command -> Stream.ofNullable(all.get(new Key(command, step))))
+                .toList();
     }
 
     @Override

@@ -69,6 +69,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
         heldHost.ifPresent(found::add);
         if (absent.isEmpty() && node().online() && hasWork()) {
             reportOnly()
+                    .or(() -> StepProblems.deferring(facts.snapshot().unit(), node(), reader.minute()))
                     .or(this::deferred)
                     .or(this::frozen)
                     .or(() -> obstacle.get().flatMap(this::blocked))

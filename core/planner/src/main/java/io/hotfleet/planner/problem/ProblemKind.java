@@ -8,6 +8,7 @@ import io.hotfleet.domain.message.InterruptionText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.MessageCode;
 import io.hotfleet.domain.message.ProblemText;
+import io.hotfleet.domain.message.StepText;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -55,6 +56,8 @@ public enum ProblemKind {
     PRODUCT_CLAIMED(ClaimText.TITLE_PRODUCT_CLAIMED, "hold"),
     MONTH_MISSING(ProblemText.TITLE_MONTH_MISSING, "hold"),
     UNKNOWN_RELEASE(ProblemText.TITLE_UNKNOWN_RELEASE, "hold"),
+    STEP_FAILED(StepText.TITLE_STEP_FAILED, "failure"),
+    STEP_OVERDUE(StepText.TITLE_STEP_OVERDUE, "failure"),
     DEFERRED(ProblemText.TITLE_DEFERRED, "failure"),
     BLOCKED(ProblemText.TITLE_BLOCKED, "hold"),
     WINDOW_MISSED(ProblemText.TITLE_WINDOW_MISSED, "failure"),
@@ -130,8 +133,16 @@ public enum ProblemKind {
     /// Whether it comes and goes by itself, so that its return within a day is no news.
     boolean recurs() {
         return switch (this) {
-            case STALLED, DISK_LOW, BLOCKED, SILENT, DEFERRED, DEADLINE_NEAR, DEADLINE_PASSED, AGENT_STUCK, NOT_READY ->
-                true;
+            case STEP_FAILED,
+                    STALLED,
+                    DISK_LOW,
+                    BLOCKED,
+                    SILENT,
+                    DEFERRED,
+                    DEADLINE_NEAR,
+                    DEADLINE_PASSED,
+                    AGENT_STUCK,
+                    NOT_READY -> true;
             default -> false;
         };
     }

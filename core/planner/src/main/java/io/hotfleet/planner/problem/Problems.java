@@ -154,6 +154,7 @@ public final class Problems {
         ExposureProblems exposed = new ExposureProblems(reader, rollouts);
         OverdueGuests overdue = new OverdueGuests(reader, rollouts);
         UpdateSelector ahead = WithoutRings.selector(reader.in().selector(reader.gates()), false);
+        StepProblems steps = new StepProblems(reader.in(), units);
         Map<Integer, Case> unlicensed = new TreeMap<>();
 
         for (UnitReader.Facts facts : units) {
@@ -203,7 +204,7 @@ public final class Problems {
                     }
                 }
                 for (Problem problem : found) {
-                    Case one = new Case(problem, own.hasWork() ? RingWindow.of(unit) : null);
+                    Case one = new Case(steps.namingKept(problem, member), own.hasWork() ? RingWindow.of(unit) : null);
                     if (problem.id().equals(WaitCode.ENTITLEMENT_MISSING.name())) {
                         unlicensed.put(member.number(), one);
                     } else {
@@ -243,6 +244,7 @@ public final class Problems {
         // No unit has the number 0, so this reads only what concerns the whole fleet.
         Restraints restraints = in.state().restraints().restraints(List.of(0)).get();
         all.addAll(new FleetProblems(in, restraints).all());
+        all.addAll(StepProblems.overdue(in));
         for (Rollout rollout : rollouts) {
             RolloutId id = rollout.key().id();
             Map<Due, BitSet> own = new HashMap<>(due);

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.ring;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.topology.Topology;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// @param leads whether no earlier ring or batch has a machine of that group, so that its first one soaks for the rest
 /// @param after the entries of the order for which it waits, and `before` those that wait for it
 /// @param machines of all its units
+/// @param stepMinutes the usual time of the steps before each update
 @NullMarked
 record Cohort(
         int ring,
@@ -46,10 +48,11 @@ record Cohort(
         boolean leads,
         Set<Integer> after,
         Set<Integer> before,
-        int machines) {
+        int machines,
+        int stepMinutes) {
 
     /// The numbers of each cohort's units. No cohort comes before one for which the order makes it wait.
-    static Map<Cohort, List<Integer>> of(Topology topology) {
+    static Map<Cohort, List<Integer>> of(Topology topology, Policy policy) {
         Map<Integer, Relations> related = relations(topology);
         Relations none = new Relations();
         Map<Cohort, List<Integer>> found = new LinkedHashMap<>();
@@ -78,7 +81,8 @@ record Cohort(
                     own.leads,
                     own.after,
                     own.before,
-                    nodes);
+                    nodes,
+                    stepMinutes(unit, policy));
             found.computeIfAbsent(cohort, absent -> new ArrayList<>()).add(unit.number());
         });
         Map<Cohort, List<Integer>> sorted = new LinkedHashMap<>();
@@ -97,23 +101,47 @@ record Cohort(
         return sorted;
     }
 
+    /// Of the node whose steps take longest.
+    static int stepMinutes(Unit unit, Policy policy) {
+        return policy.allSteps().isEmpty()
+                ? 0
+                : unit.members().stream()
+                        .mapToInt(member -> policy.stepMinutesFor(member.roles()))
+                        .max()
+                        .orElse(0);
+    }
+
     Cohort in(@Nullable MaintenanceWindow other) {
-        return new Cohort(ring, batch, products, other, nodes, roles, queue, group, leads, after, before, machines);
+        return new Cohort(
+                ring, batch, products, other, nodes, roles, queue, group, leads, after, before, machines, stepMinutes);
     }
 
     /// In a batch that may contain its whole group.
     Cohort inBatch(int other) {
-        return new Cohort(ring, other, products, window, nodes, roles, group, group, leads, after, before, machines);
+        return new Cohort(
+                ring, other, products, window, nodes, roles, group, group, leads, after, before, machines, stepMinutes);
     }
 
     /// One machine in its ring and window that waits for no other.
     Cohort firstMachine() {
-        return new Cohort(ring, 0, products, window, 1, roles, 0, 0, false, Set.of(), Set.of(), 1);
+        return new Cohort(ring, 0, products, window, 1, roles, 0, 0, false, Set.of(), Set.of(), 1, stepMinutes);
     }
 
     private Cohort ofUnits(int units) {
         return new Cohort(
-                ring, batch, products, window, nodes, roles, queue, group, leads, after, before, units * nodes);
+                ring,
+                batch,
+                products,
+                window,
+                nodes,
+                roles,
+                queue,
+                group,
+                leads,
+                after,
+                before,
+                units * nodes,
+                stepMinutes);
     }
 
     private static final class Relations {

@@ -113,7 +113,7 @@ public final class LastChances {
         if (shared == null || !shared.fleet().equals(fleet)) {
             shared = new Shared(
                     fleet,
-                    List.copyOf(Cohort.of(topology).keySet()),
+                    List.copyOf(Cohort.of(topology, fleet.policy()).keySet()),
                     new ConcurrentHashMap<>(),
                     new ConcurrentHashMap<>());
             SHARED.put(topology, shared);
@@ -151,7 +151,8 @@ public final class LastChances {
                 false,
                 Set.of(),
                 Set.of(),
-                unit.members().size());
+                unit.members().size(),
+                Cohort.stepMinutes(unit, fleet.policy()));
         return known.computeIfAbsent(
                 List.of(month.rollout(), alone),
                 absent -> latest(month, interval(month.month()), month.appears(), List.of(alone)) - MARGIN_MINUTES);

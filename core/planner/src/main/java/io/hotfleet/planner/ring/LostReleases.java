@@ -149,7 +149,7 @@ public record LostReleases(
                     .filter(period -> period.start() < frozen.next() && period.end() > frozen.release())
                     .map(period -> Diagnostic.of(DiagnosticCode.FREEZE, period.why()))
                     .toList())) {
-                Map<Cohort, List<Integer>> cohorts = Cohort.of(topology);
+                Map<Cohort, List<Integer>> cohorts = Cohort.of(topology, fleet.policy());
                 List<List<Cohort>> rings = byRing(cohorts.keySet(), fleet.policy());
                 cohorts.keySet().retainAll(lost(topology, fleet, rings, frozen));
                 cohorts.keySet()
@@ -175,7 +175,7 @@ public record LostReleases(
     /// @param stated the policy whose rings have the units
     private static Optional<LostReleases> find(Topology topology, FleetDefinition fleet, Policy stated) {
         Policy policy = fleet.policy();
-        Map<Cohort, List<Integer>> cohorts = Cohort.of(topology);
+        Map<Cohort, List<Integer>> cohorts = Cohort.of(topology, policy);
         List<List<Cohort>> rings = byRing(cohorts.keySet(), policy);
         List<MonthWalk.Interval> months = MonthWalk.Interval.typical(cohorts.keySet());
         Set<Cohort> lost = new HashSet<>();

@@ -108,7 +108,7 @@ public final class MonthFit {
         List<Workload> loads = new ArrayList<>();
         int[] loadOf = new int[topology.lastUnit() + 1];
         List<Unit> pilots = new ArrayList<>();
-        Workload.of(topology, fleet.policy().slotLimit()).forEach((load, units) -> {
+        Workload.of(topology, fleet.policy()).forEach((load, units) -> {
             units.forEach(unit -> loadOf[unit] = loads.size());
             loads.add(load);
             if (fleet.policy().hasDefaultRings() && fleet.policy().isPilotRing(load.ring())) {
@@ -270,15 +270,17 @@ public final class MonthFit {
     /// The engine omits .NET from a restart if the window is too short for both.
     private Length length(Workload load, boolean restart, boolean mayHaveOthers) {
         Assumptions assumed = known.fleet.assumptions();
+        long steps = (long) load.stepMinutes() * SECONDS_A_MINUTE;
         if (!restart) {
             return minutes(
-                    assumed.hotpatchInstall().seconds(),
-                    assumed.hotpatchInstall().longestSeconds());
+                    steps + assumed.hotpatchInstall().seconds(),
+                    steps + assumed.hotpatchInstall().longestSeconds());
         }
-        long usual = assumed.cumulativeInstall().seconds()
+        long usual = steps
+                + assumed.cumulativeInstall().seconds()
                 + assumed.restart().seconds()
                 + (long) load.roles() * assumed.drainPerRole().seconds();
-        long longest = assumed.longestSeconds(assumed.cumulativeInstall(), true, load.roles());
+        long longest = steps + assumed.longestSeconds(assumed.cumulativeInstall(), true, load.roles());
         long withOthers = longest + assumed.furtherInstall().longestSeconds();
         boolean hasOthers = mayHaveOthers
                 && policy.installsOtherUpdates()

@@ -225,8 +225,10 @@ record MonthWalk(
     private List<Turn> turns(Cohort cohort, long ready) {
         Assumptions assumed = fleet.assumptions();
         Policy policy = fleet.policy();
-        long longest = assumed.longestSeconds(assumed.cumulativeInstall(), true, cohort.roles());
-        long usual = (long) cohort.roles() * assumed.drainPerRole().seconds()
+        long steps = Duration.ofMinutes(cohort.stepMinutes()).toSeconds();
+        long longest = steps + assumed.longestSeconds(assumed.cumulativeInstall(), true, cohort.roles());
+        long usual = steps
+                + (long) cohort.roles() * assumed.drainPerRole().seconds()
                 + assumed.cumulativeInstall().seconds()
                 + assumed.restart().seconds();
         long withOthers = longest + assumed.furtherInstall().longestSeconds();

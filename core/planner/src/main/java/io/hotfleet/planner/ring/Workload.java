@@ -1,6 +1,7 @@
 package io.hotfleet.planner.ring;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.cluster.Service;
@@ -34,7 +35,8 @@ record Workload(
         int roles,
         boolean hasPool,
         Set<Integer> after,
-        Set<Integer> before) {
+        Set<Integer> before,
+        int stepMinutes) {
 
     private record Turns(int count, int soaks) {
 
@@ -46,11 +48,9 @@ record Workload(
     }
 
     /// The numbers of each workload's units. No workload comes before one for which the order makes it wait.
-    ///
-    /// @param slots how many machines may be updated at once
-    static Map<Workload, List<Integer>> of(Topology topology, int slots) {
+    static Map<Workload, List<Integer>> of(Topology topology, Policy policy) {
         Map<Integer, Turns> related = turnsOfRelatedUnits(topology);
-        Map<Cohort, List<Integer>> cohorts = Cohort.of(topology);
+        Map<Cohort, List<Integer>> cohorts = Cohort.of(topology, policy);
         Map<@Nullable MaintenanceWindow, Integer> machines = new HashMap<>();
         cohorts.forEach(
                 (cohort, units) -> machines.merge(cohort.window(), cohort.nodes() * units.size(), Integer::sum));
@@ -61,7 +61,7 @@ record Workload(
                 .collect(Collectors.toSet());
         Map<Workload, List<Integer>> found = new LinkedHashMap<>();
         cohorts.forEach((cohort, units) -> {
-            int shifts = Math.ceilDiv(machines.getOrDefault(cohort.window(), 1), Math.max(1, slots));
+            int shifts = Math.ceilDiv(machines.getOrDefault(cohort.window(), 1), Math.max(1, policy.slotLimit()));
             Turns alone = new Turns(Math.max(cohort.nodes(), shifts), cohort.nodes() - 1);
             for (Integer unit : units) {
                 Turns turns = related.getOrDefault(unit, Turns.ONE).max(alone);
@@ -73,7 +73,8 @@ record Workload(
                         cohort.roles(),
                         pools.contains(unit),
                         cohort.after(),
-                        cohort.before());
+                        cohort.before(),
+                        cohort.stepMinutes());
                 found.computeIfAbsent(load, absent -> new ArrayList<>()).add(unit);
             }
         });

@@ -3,7 +3,6 @@ package io.hotfleet.planner.state;
 import io.hotfleet.planner.machine.StepRun;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// The steps of a live fleet. Scripts fetch and answer them beside the rounds, so whoever changes one locks it first.
@@ -29,7 +28,8 @@ public interface StepStore extends StepReader {
     /// The same for [StepRun#offersAfterwards].
     List<StepRun> lockDue(String step, long minute, int limit);
 
-    Optional<StepRun> lock(String step, long command);
+    /// Those that exist, of some withheld commands.
+    List<StepRun> lock(String step, List<Long> commands);
 
     /// Whether any step of this name is not closed.
     boolean hasOpen(String step);

@@ -7,11 +7,14 @@ import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.StepStore;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// What a step's script fetches and answers. Neither waits for a round, and both are idempotent.
 public record StepItems(FleetTransaction in, String step) {
@@ -27,6 +30,8 @@ public record StepItems(FleetTransaction in, String step) {
 
     /// @param run has been fetched
     public record Item(Phase phase, StepRun run) {}
+
+    public record Answer(String id, Phase phase, StepAnswer.Result result, String note) {}
 
     /// What is to be done now, with every "before" first. An item is returned until it has an answer.
     ///
@@ -82,28 +87,50 @@ public record StepItems(FleetTransaction in, String step) {
         return due.stream().filter(run -> !kept.contains(run)).toList();
     }
 
-    /// Returns the step with the answer that counts.
-    ///
-    /// @throws ActionRefused if no such item was fetched, or if it is an "afterwards" that is not due yet
-    public StepRun answer(String id, Phase phase, StepAnswer.Result result, String note) {
-        Matcher parts = ID.matcher(id);
-        StepRun run = (parts.matches()
-                        ? in.steps().lock(step, Long.parseLong(parts.group(1)))
-                        : Optional.<StepRun>empty())
-                .filter(found -> found.offer().id().equals(id) && found.isFetched())
-                .orElseThrow(() -> new ActionRefused(
-                        ActionRefused.Why.STEP_NOT_FOUND,
-                        "Step '%s' of fleet '%s' has no item '%s'.".formatted(step, in.name(), id)));
-        StepRun.CleanUp cleanUp = run.cleanUp();
-        if (phase == Phase.AFTERWARDS && (cleanUp == null || cleanUp.due() > in.minute())) {
-            throw new ActionRefused(
-                    ActionRefused.Why.STEP_NOT_DUE, "The afterwards of item '%s' is not due yet.".formatted(id));
+    /// Stores the answers, and returns those that are refused: no such item was fetched, or it is an "afterwards" that
+    /// is not due yet.
+    public Map<Answer, ActionRefused> answer(List<Answer> answers) {
+        List<Long> commands = answers.stream()
+                .map(answer -> ID.matcher(answer.id()))
+                .filter(Matcher::matches)
+                .map(parts -> Long.valueOf(parts.group(1)))
+                .toList();
+        Map<String, StepRun> runs = new HashMap<>();
+        in.steps().lock(step, commands).stream()
+                .filter(StepRun::isFetched)
+                .forEach(run -> runs.put(run.offer().id(), run));
+
+        Map<Answer, ActionRefused> refused = new LinkedHashMap<>();
+        Map<String, StepRun> changed = new LinkedHashMap<>();
+        for (Answer answer : answers) {
+            StepRun run = runs.get(answer.id());
+            if (run == null) {
+                refused.put(answer, notFound(answer.id()));
+            } else if (answer.phase() == Phase.AFTERWARDS && !isDue(run.cleanUp())) {
+                refused.put(answer, notDue(answer.id()));
+            } else {
+                StepAnswer given = new StepAnswer(answer.result(), answer.note(), in.minute());
+                StepRun answered = answer.phase() == Phase.BEFORE ? run.answered(given) : run.cleanedUp(given);
+                runs.put(answer.id(), answered);
+                changed.put(answer.id(), answered);
+            }
         }
-        StepAnswer answer = new StepAnswer(result, note, in.minute());
-        StepRun answered = phase == Phase.BEFORE ? run.answered(answer) : run.cleanedUp(answer);
-        if (!answered.equals(run)) {
-            in.steps().save(List.of(answered));
-        }
-        return answered;
+        in.steps().save(changed.values());
+        return refused;
+    }
+
+    private boolean isDue(StepRun.@Nullable CleanUp cleanUp) {
+        return cleanUp != null && cleanUp.due() <= in.minute();
+    }
+
+    private ActionRefused notFound(String id) {
+        return new ActionRefused(
+                ActionRefused.Why.STEP_NOT_FOUND,
+                "Step '%s' of fleet '%s' has no item '%s'.".formatted(step, in.name(), id));
+    }
+
+    private static ActionRefused notDue(String id) {
+        return new ActionRefused(
+                ActionRefused.Why.STEP_NOT_DUE, "The afterwards of item '%s' is not due yet.".formatted(id));
     }
 }

@@ -17,6 +17,8 @@ import io.hotfleet.planner.model.MemoryStepRoutes;
 import io.hotfleet.planner.model.StepRoutes;
 import io.hotfleet.planner.model.StepRoutes.Item;
 import io.hotfleet.planner.policy.Blocks;
+import io.hotfleet.planner.problem.ProblemKind;
+import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.step.StepItems.Phase;
 import java.time.Duration;
 import java.time.Instant;
@@ -235,6 +237,86 @@ class StepsTest extends HostStory {
 
         assertThat(entries.getFirst().start()).isEqualTo(now.plus(Duration.ofMinutes(10)));
         assertThat(entries.get(1).start()).isEqualTo(entries.getFirst().end().plus(Duration.ofMinutes(10)));
+    }
+
+    @Test
+    void aFailedStepIsAProblemUntilItPassesButABackupThatRunsIsNone() {
+        create(SNAPSHOT);
+        servers("web", 2);
+        settle();
+
+        answer("web-1", FAILED);
+        answer("web-2", NOT_YET);
+        assertThat(details(ProblemKind.STEP_FAILED)).containsExactly("web-1 failed: snapshot-of-web-1");
+        settle(Duration.ofMinutes(5));
+        assertThat(problems(ProblemKind.STEP_FAILED)).containsExactly("web-1");
+
+        answer("web-1", DONE);
+        assertThat(problems(ProblemKind.STEP_FAILED)).isEmpty();
+    }
+
+    @Test
+    void aStepThatIsNotReadyForAWholeWindowIsAProblem() {
+        window = MaintenanceWindow.parse("wednesday 12:00 1 UTC");
+        create(SNAPSHOT);
+        servers("web", 1);
+        settle();
+        answer("web-1", NOT_YET);
+
+        settle(Duration.ofHours(1));
+
+        assertThat(details(ProblemKind.STEP_FAILED)).containsExactly("web-1 not ready: snapshot-of-web-1");
+    }
+
+    @Test
+    void aHarmedMachineNamesItsSnapshotWhoseCleanUpIsOverdueOnlyOnceTheHarmIsAccepted() {
+        create(SNAPSHOT);
+        servers("web", 1);
+        settle();
+        answer("web-1", DONE);
+        settle();
+        finish("web-1");
+        settle();
+        crash("web-1");
+        settle(Duration.ofDays(1));
+
+        assertThat(details(ProblemKind.STOP_ERROR))
+                .containsExactly("web-1 " + HOTPATCH + "; kept from the step snapshot: snapshot-of-web-1");
+        assertThat(problems(ProblemKind.STEP_OVERDUE)).isEmpty();
+
+        steer(FEBRUARY).accept(List.of("web-1"));
+        settle();
+        assertThat(details(ProblemKind.STEP_OVERDUE)).containsExactly("web-1 snapshot-of-web-1 (no answer)");
+
+        fleet.remove(number("web-1"));
+        assertThat(problems(ProblemKind.STEP_OVERDUE)).containsExactly("web-1");
+        steps().skip("web-1", "snapshot", Phase.AFTERWARDS);
+        assertThat(problems(ProblemKind.STEP_OVERDUE)).isEmpty();
+    }
+
+    @Test
+    void anOmittedSoakShrinksByTheTimeOfTheSteps() {
+        assertThat(nodesUpdatedInTheFirstWindow(20)).isEqualTo(4);
+    }
+
+    /// The window has time for four nodes with their steps, but not with full soaks as well.
+    private long nodesUpdatedInTheFirstWindow(int takes) {
+        inJanuary();
+        window = MaintenanceWindow.parse("patch-tuesday+3 22:00 5 UTC");
+        create("'clusterSoakMinutes': null", "'steps': [{'name': 'snapshot', 'takesMinutes': %d}]".formatted(takes));
+        cluster("sql", 4);
+        settle();
+        return RunAhead.plan(StateCopy.of(fleet.context()), new PlanScope.Next(false), () -> false).machines().stream()
+                .filter(entry -> entry.start() != null && entry.start().isBefore(now.plus(Duration.ofDays(7))))
+                .count();
+    }
+
+    private List<String> details(ProblemKind kind) {
+        return Problems.of(fleet.context()).stream()
+                .filter(problem -> problem.kind() == kind)
+                .flatMap(problem -> problem.machines().stream())
+                .map(machine -> machine.name() + " " + machine.detail())
+                .toList();
     }
 
     private StepRoutes steps() {

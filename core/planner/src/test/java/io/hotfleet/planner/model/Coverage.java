@@ -60,11 +60,19 @@ final class Coverage {
         INTERRUPTED_BY_HOST(0, 10),
         RECONNECTION(0, 2),
         RECONNECTION_IN_TURN(0, 5),
-        FAILED_RECONNECTION(0, 50);
+        FAILED_RECONNECTION(0, 50),
+
+        // In histories with steps.
+        STEP_BEFORE_DELIVERY(0, 1),
+        STEP_KEPT(0, 1),
+        STEP_REFUSED(0, 2),
+        STEP_LATE(0, 10),
+        STEP_OF_UNDO_UNANSWERED(0, 30);
 
         static final Set<Rule> GENERAL = EnumSet.range(RING_ORDER, WITHDRAWAL);
         static final Set<Rule> OF_HOSTS = EnumSet.range(HOST_UPDATE, NO_ALARM);
         static final Set<Rule> OF_APPLICATIONS = EnumSet.range(INTERRUPTED, FAILED_RECONNECTION);
+        static final Set<Rule> OF_STEPS = EnumSet.range(STEP_BEFORE_DELIVERY, STEP_OF_UNDO_UNANSWERED);
 
         private final int percentMin;
         private final int historiesPerJudgementMax;

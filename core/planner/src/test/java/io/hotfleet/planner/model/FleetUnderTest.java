@@ -4,6 +4,7 @@ import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
@@ -142,6 +143,11 @@ public interface FleetUnderTest {
     List<Command> feed();
 
     StepRoutes steps();
+
+    /// The next minute at which a step counts as unanswered, if the history must not pass it without a round.
+    default long nextStepDeadline() {
+        return Minutes.NEVER;
+    }
 
     /// Returns why the slot is refused, or nothing if it is granted for [#LEASE].
     Optional<WaitCode> requestSlot(int machine, String holder);

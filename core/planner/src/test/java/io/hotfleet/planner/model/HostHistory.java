@@ -56,10 +56,23 @@ public final class HostHistory {
     ///
     /// @throws AssertionError if a rule is broken
     public List<String> trace(FleetUnderTest.Factory store) {
+        return trace(store, () -> {});
+    }
+
+    /// @param endFaults runs when the eventful hours are over
+    List<String> traceWithFailingSteps(FleetUnderTest.Factory store, Runnable endFaults) {
+        world.stepsMayFail = true;
+        return trace(store, endFaults);
+    }
+
+    private List<String> trace(FleetUnderTest.Factory store, Runnable endFaults) {
         try {
             create(store);
             int step = 0;
             while (step < STEPS_MAX && (step <= Math.max(EVENTFUL_STEPS, undoStep) || !isSettled())) {
+                if (step == EVENTFUL_STEPS) {
+                    endFaults.run();
+                }
                 step(step++);
             }
             estate.hosts.forEach(agents::listGuests);

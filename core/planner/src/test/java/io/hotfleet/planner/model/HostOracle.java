@@ -210,6 +210,7 @@ record HostOracle(HostWorld world, HostOperator operator, GuestStartOracle start
     private boolean isHealthyMonth() {
         return !world.hasAny(Feature.FAULTS, Feature.MOVES, Feature.BROKEN_HOSTS)
                 && world.undone == null
+                && !world.stepsMayFail
                 && world.estate.servers.stream().noneMatch(server -> server.mayBeInterrupted);
     }
 

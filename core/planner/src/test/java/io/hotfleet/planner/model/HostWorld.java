@@ -78,6 +78,8 @@ final class HostWorld {
     /// Null unless an operator has undone an update.
     Update undone;
 
+    boolean stepsMayFail;
+
     private List<Problem> problems;
     private long listedAt;
 

@@ -31,7 +31,11 @@ public record MemoryStepRoutes(InMemoryLiveFleet fleet) implements StepRoutes {
 
     @Override
     public void answer(Item item, StepAnswer.Result result, String note) {
-        new StepItems(fleet, item.step()).answer(item.id(), item.phase(), result, note);
+        new StepItems(fleet, item.step())
+                .answer(List.of(new StepItems.Answer(item.id(), item.phase(), result, note)))
+                .forEach((answer, refusal) -> {
+                    throw refusal;
+                });
     }
 
     @Override

@@ -93,6 +93,7 @@ final class Simulation {
                 until = Math.min(until, (span.start() > world.now ? span : window.at(span.end())).start());
             }
         }
+        until = Math.min(until, world.fleet.nextStepDeadline());
         passUntil(Math.min(until, nextResult()));
     }
 

@@ -97,7 +97,10 @@ public final class MonthlyDocument {
                         MonthlyTable.approvals(report),
                         MonthlyTable.exceptions(report),
                         MonthlyTable.servers(report, machines, reader)),
-                Stream.of(MonthlyTable.events(machines, false), MonthlyTable.groupedCves(report.cves()))
+                Stream.of(
+                                MonthlyTable.events(machines, false),
+                                MonthlySteps.of(report, machines),
+                                MonthlyTable.groupedCves(report.cves()))
                         .filter(table -> !table.rows().isEmpty()));
     }
 
@@ -192,8 +195,7 @@ public final class MonthlyDocument {
     private byte[] workbook() {
         Stream<List<Object>> figures =
                 summary.tiles().stream().map(tile -> List.of(tile.name(), tile.figure(), tile.about()));
-        return XlsxReport.write(
-                XlsxReport.SHEET_ROWS_MAX,
+        List<XlsxReport.Sheet> sheets = new ArrayList<>(List.of(
                 new XlsxReport.Sheet(
                         tr("Summary"),
                         List.of(summary.title(), tr("Value"), tr("Notes")),
@@ -212,7 +214,11 @@ public final class MonthlyDocument {
                 sheet(MonthlyTable.approvals(report)),
                 sheet(MonthlyTable.exceptions(report)),
                 sheet(MonthlyTable.cves(report.cves())),
-                sheet(MonthlyTable.unprotected(report.machines(), summary.zone())));
+                sheet(MonthlyTable.unprotected(report.machines(), summary.zone()))));
+        if (!report.steps().isEmpty()) {
+            sheets.add(sheet(MonthlySteps.of(report, report.machines())));
+        }
+        return XlsxReport.write(XlsxReport.SHEET_ROWS_MAX, sheets.toArray(XlsxReport.Sheet[]::new));
     }
 
     private XlsxReport.Sheet sheet(MonthlyTable table) {

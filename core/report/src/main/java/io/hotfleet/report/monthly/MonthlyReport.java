@@ -38,10 +38,28 @@ public record MonthlyReport(
         int exceptionsOmitted,
         List<MonthlyCve> cves,
         @Nullable Integer restartsSaved,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> leftOut) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> leftOut,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MonthlyStep> steps) {
     public MonthlyReport {
         leftOut = Objects.requireNonNullElse(leftOut, List.of());
+        steps = Objects.requireNonNullElse(steps, List.of());
     }
+
+    /// One step of a command that reached its machine.
+    ///
+    /// @param result as the step's script has answered, or `unanswered` or `skipped`
+    /// @param note the script's; of a skip, who asked for it
+    /// @param undone when its clean-up was done or skipped; null if that is owed, or if there is nothing to undo
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record MonthlyStep(
+            String machine,
+            String step,
+            @Nullable String kb,
+            Instant at,
+            String result,
+            String note,
+            boolean owed,
+            @Nullable Instant undone) {}
 
     /// A month for which there is a report.
     ///

@@ -24,6 +24,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
@@ -119,7 +120,41 @@ class MonthlyDocumentTest {
             0,
             List.of(),
             1,
+            List.of(),
             List.of());
+
+    @Test
+    void pageListsTheStepsOfItsServersWithTheirNotesAsText() {
+        String server = REPORT.machines().getFirst().name();
+        MonthlyReport report = new MonthlyReport(
+                "contoso",
+                REPORT.month(),
+                FROM,
+                TO,
+                true,
+                TO,
+                false,
+                null,
+                REPORT.machines(),
+                List.of(),
+                REPORT.exceptions(),
+                0,
+                List.of(),
+                1,
+                List.of(),
+                List.of(
+                        new MonthlyReport.MonthlyStep(
+                                server, "snapshot", "KB5131077", AT, "done", "<b>vm-7", true, null),
+                        new MonthlyReport.MonthlyStep(server, "downtime", null, AT, "unanswered", "", false, null)));
+
+        byte[] page =
+                MonthlyDocument.of(report, Language.DE, ZoneOffset.UTC, 10).render(Format.HTML);
+
+        assertThat(new String(page, StandardCharsets.UTF_8))
+                .containsSubsequence(
+                        "Schritte", "snapshot", "erledigt", "&lt;b&gt;vm-7", "noch nicht", "downtime", "keine Antwort");
+        assertThat(text(Format.HTML, Language.DE)).doesNotContain("Aufgeräumt");
+    }
 
     @Test
     void pageListsUnpatchedServersFirstAndKeepsUnknownCvesUnknown() {
@@ -271,6 +306,7 @@ class MonthlyDocumentTest {
                 0,
                 List.of(),
                 1,
+                List.of(),
                 List.of());
     }
 

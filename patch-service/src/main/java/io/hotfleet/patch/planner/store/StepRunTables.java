@@ -43,8 +43,11 @@ public record StepRunTables(Transaction transaction, int fleet) implements StepS
             order by offered, command limit $4 for update skip locked""";
     private static final String LOCK_DUE = SELECT
             + "state = 'OWED' and step = $2 and after_next <= $3 order by after_next limit $4 for update skip locked";
-    private static final String LOCK = SELECT + "command = $2 and step = $3 for update";
+    private static final String LOCK = SELECT + "command = any($2) and step = $3 order by command for update";
     private static final String LATEST = SELECT + "machine = $2 order by command desc, offered desc, step limit $3";
+
+    private static final String DELIVERED =
+            SELECT + "delivered <> 0 and offered >= $2 and offered < $3 order by command, offered, step";
 
     private static final String HAS_ACTIVE = "select from step_run where fleet = $1 and " + IS_ACTIVE + " limit 1";
     private static final String HAS_OPEN = """
@@ -71,6 +74,11 @@ public record StepRunTables(Transaction transaction, int fleet) implements StepS
     /// A machine's steps, the newest first.
     public List<StepRun> latest(int machine, int limit) {
         return list(LATEST, fleet, machine, limit);
+    }
+
+    /// The steps of delivered commands that were offered between two minutes, in order.
+    public List<StepRun> delivered(int from, int until) {
+        return list(DELIVERED, fleet, from, until);
     }
 
     @Override
@@ -109,8 +117,8 @@ public record StepRunTables(Transaction transaction, int fleet) implements StepS
     }
 
     @Override
-    public Optional<StepRun> lock(String step, long command) {
-        return transaction.first(LOCK, StepRunTables::run, fleet, command, step);
+    public List<StepRun> lock(String step, List<Long> commands) {
+        return list(LOCK, fleet, commands.toArray(Long[]::new), step);
     }
 
     @Override

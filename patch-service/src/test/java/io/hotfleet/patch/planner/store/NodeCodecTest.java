@@ -45,6 +45,9 @@ class NodeCodecTest extends LiveTest {
         STARTED 7 false -
         DEFERRED 8 false KB2
         DEFERRALS 8 false 2 3 RESTART_PENDING no+RESTART_NOW+100%25
+        STEP_DELAY 9 false snapshot unanswered 4 2\s
+        STEP_DELAY 9 false backup not_yet 9 0 job+7+l%C3%A4uft+%2B+5%25
+        STEP_SKIP 7 false snapshot issuer%23id+%28Anna+M%C3%BCller%29
         REPORT_ONLY 7 false -
         OVERDUE 8 false KB2
         OUTSIDE_CLUSTER 8 false KB2

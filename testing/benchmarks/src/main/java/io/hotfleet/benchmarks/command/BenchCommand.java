@@ -176,6 +176,9 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--night", description = "play a night with hosts instead of a month; for live")
     private boolean night;
 
+    @Option(names = "--steps", description = "repeat each night with two steps; for live --night")
+    private boolean steps;
+
     @Override
     public Integer call() {
         check("--kills", kills);
@@ -191,6 +194,9 @@ public final class BenchCommand implements Callable<Integer> {
         check("--threads", threads);
         if (night && !what.equals("live")) {
             throw Failure.badInput("--night applies to bench live, not to bench " + what);
+        }
+        if (steps && !night) {
+            throw Failure.badInput("--steps applies only to bench live --night");
         }
         if (beside != null && !night && !List.of("commands", "idle").contains(what)) {
             throw Failure.badInput("--beside applies to bench commands, idle and live --night, not to bench " + what);
@@ -263,8 +269,8 @@ public final class BenchCommand implements Callable<Integer> {
     private int night() {
         List<Integer> machines = Sizes.ESTATE.read(sizes == null ? List.of("1k", "10k") : sizes);
         BenchmarkProcess process = new BenchmarkProcess(Home.current());
-        int own = process.liveNight(Home.current().checkout(), machines);
-        return beside == null ? own : Math.max(own, process.liveNight(beside, machines));
+        int own = process.liveNight(Home.current().checkout(), steps, machines);
+        return beside == null ? own : Math.max(own, process.liveNight(beside, false, machines));
     }
 
     private int commands(List<Integer> machines) {

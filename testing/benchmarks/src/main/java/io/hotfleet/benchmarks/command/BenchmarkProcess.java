@@ -135,11 +135,13 @@ final class BenchmarkProcess {
     }
 
     /// A night with hosts, on the packaged services of a checkout.
-    int liveNight(Path checkout, List<Integer> sizes) {
+    int liveNight(Path checkout, boolean withSteps, List<Integer> sizes) {
         return onOwnStack(
                 checkout.toAbsolutePath(),
                 "io.hotfleet.benchmarks.live.LiveNightBench",
-                sizes.stream().map(Object::toString).toList());
+                Stream.concat(Stream.of(withSteps), sizes.stream())
+                        .map(Object::toString)
+                        .toList());
     }
 
     private int onOwnStack(String main, List<String> arguments) {

@@ -32,11 +32,6 @@ public final class LiveNightBench {
     /// One step before the window.
     private static final String CLOCK = "\"clock\": {\"at\": \"2026-10-14T20:50:00Z\", \"factor\": 0}";
 
-    /// No machine falls silent while a slow build works.
-    private static final String DEFINITION = """
-            {%s, "heartbeatSeconds": 3600,
-             "policy": {"rings": [{"name": "all", "sharePercent": 100}], "clusterSoakMinutes": 30}}""".formatted(CLOCK);
-
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration QUIET_SPAN = Duration.ofSeconds(5);
     private static final double QUIET_PROCESSOR_MS = 300;
@@ -59,15 +54,20 @@ public final class LiveNightBench {
               and not exists (select from pending_report where fleet = f.fleet)
               and not exists (select from heartbeat where fleet = f.fleet and back)""";
 
+    private static final String UNSEEN_ANSWERS =
+            "select count(*) from step_run where state = 'OFFERED' and before_result is not null";
+
     private final StackLease lease;
     private final PatchProcess patch;
     private final Postgres postgres;
     private final HostedEstate estate;
     private final LiveFleet fleet;
     private final NightAgents agents;
+    private final NightScripts scripts;
+    private final NightScripts.Answers answers;
     private double longestRoundSeconds;
 
-    private LiveNightBench(StackLease lease, PatchProcess patch, int size) {
+    private LiveNightBench(StackLease lease, PatchProcess patch, int size, NightScripts.Answers answers) {
         Map<String, String> kbs = new HashMap<>();
         this.lease = lease;
         this.patch = patch;
@@ -78,16 +78,25 @@ public final class LiveNightBench {
                         product, _ -> LiveFleet.restartKb(patch.client(), product, INSTALLED_MONTH)));
         this.fleet = new LiveFleet(patch.client(), FLEET, estate.machines().size(), "");
         this.agents = new NightAgents(fleet, estate);
+        this.scripts = new NightScripts(fleet, answers);
+        this.answers = answers;
     }
 
-    /// @param arguments the numbers of machines, which share one stack
+    /// @param arguments whether each night is repeated with steps, and then the numbers of machines, which share one
+    ///     stack
     public static void main(String[] arguments) {
+        List<NightScripts.Answers> nights = Boolean.parseBoolean(arguments[0])
+                ? List.of(NightScripts.Answers.values())
+                : List.of(NightScripts.Answers.NO_STEPS);
         Home home = Home.current();
         System.out.println(home.checkout());
         boolean right = RunningStack.use(true, lease -> {
             try (PatchProcess patch = new PatchProcess(home, lease)) {
                 List<Boolean> results = Stream.of(arguments)
-                        .map(size -> new LiveNightBench(lease, patch, Integer.parseInt(size)).run())
+                        .skip(1)
+                        .flatMap(size -> nights.stream()
+                                .map(answers ->
+                                        new LiveNightBench(lease, patch, Integer.parseInt(size), answers).run()))
                         .toList();
                 return !results.contains(false);
             }
@@ -97,21 +106,23 @@ public final class LiveNightBench {
 
     private boolean run() {
         register();
-        measure("%,d machines, the night".formatted(fleet.machines()), this::playNight);
+        measure("%,d machines, the night%s".formatted(fleet.machines(), answers.words), this::playNight);
         System.out.printf(
                 "  %,d commands, %,d slots, %,d changed lists. Longest round: %.1f s%n",
                 agents.reports(), agents.slots(), agents.changedLists(), longestRoundSeconds);
         boolean restartedHosts = agents.changedLists() > 0;
-        for (boolean running : List.of(false, true)) {
+        for (boolean running : answers == NightScripts.Answers.NO_STEPS ? List.of(false, true) : List.<Boolean>of()) {
             measure(running ? "  one list, a guest starts" : "  one list, a guest stops", () -> {
                 agents.switchGuest("b0-host-0", running);
                 settle();
             });
         }
         boolean right = restartedHosts
+                && scripts.haveUndone(agents.reports())
                 && fleet.counted() == agents.reports()
                 && patch.metric("hotfleet_patch_missed_wakeups_total") == 0;
-        System.out.print(right ? "" : "WRONG: no host restarted, a report was lost, or a unit missed a wake-up\n");
+        System.out.print(
+                right ? "" : "WRONG: no host restarted, a report or a step was lost, or a unit missed a wake-up\n");
         for (Service service : List.of(Service.PATCH, Service.LICENSING)) {
             ServiceClient client = patch.client(service);
             client.send(client.request("api/v1/fleets/" + FLEET).DELETE().build());
@@ -122,7 +133,10 @@ public final class LiveNightBench {
     private void register() {
         String path = "api/v1/fleets/" + FLEET;
 
-        LiveFleet.put(patch.client(), path, DEFINITION);
+        // No machine falls silent while a slow build works.
+        LiveFleet.put(patch.client(), path, """
+            {%s, "heartbeatSeconds": 3600,
+             "policy": {"rings": [{"name": "all", "sharePercent": 100}], "clusterSoakMinutes": 30%s}}""".formatted(CLOCK, scripts.policy()));
         LiveFleet.put(patch.client(Service.LICENSING), path, "{" + CLOCK + "}");
         AppliedEstate.register(patch, path, estate.entries());
         ObjectNode lists = JsonMapper.builder().build().createObjectNode();
@@ -139,18 +153,25 @@ public final class LiveNightBench {
             agents.finishCommands();
             settle();
             beat();
+            scripts.work(this::awaitAnswers);
             agents.beginCommands();
             longestRoundSeconds = Math.max(longestRoundSeconds, patch.metric("hotfleet_patch_round_seconds_max"));
         }
         postgres.number(MOVE_CLOCK, STEP.toMillis());
         agents.finishCommands();
         settle();
+        scripts.work(this::awaitAnswers);
     }
 
     private void beat() {
         long sentMs = System.currentTimeMillis();
         agents.sendHeartbeats();
         await("the heartbeats", () -> postgres.number("select count(*) from heartbeat where seen_ms < ?", sentMs) == 0);
+        settle();
+    }
+
+    private void awaitAnswers() {
+        await("the steps", () -> postgres.number(UNSEEN_ANSWERS) == 0);
         settle();
     }
 

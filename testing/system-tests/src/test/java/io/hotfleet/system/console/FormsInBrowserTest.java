@@ -145,8 +145,13 @@ class FormsInBrowserTest {
                         .field("acceptKnownIssues", null, "printing")
                         .field("everydayEvents", null, "*")
                         .field("allowOutages", null, "two words")
+                        .field("step0", "snapshot", "Two Words")
+                        .field("stepRoles0", null)
+                        .field("stepTakes0", "#m", "soon")
+                        .field("stepKeep0", "2d", "soon")
                         .field("first0", "files-1", "")
                         .field("then0", "files-2", ""),
+                new FormWalk("step-skip", FLEET + "/machines/web-#").field("step", "snapshot"),
                 new FormWalk("pace", FLEET + "/policy/pace"),
                 new FormWalk("freeze-removal", FLEET + "/schedules").pressing("[name=freeze][value=old-#]"),
                 new FormWalk("schedules", FLEET + "/schedules")

@@ -63,6 +63,7 @@ class AuditedTest {
                         "SessionResource.token",
                         // steps have a history of their own
                         "StepResource.answer",
+                        "StepResource.answerAll",
                         "StepResource.fetch",
                         // it arrives every minute
                         "AlertResource.heartbeat",
