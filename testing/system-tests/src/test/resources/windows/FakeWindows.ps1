@@ -141,6 +141,7 @@ function Start-Fake([ValidateSet('shutdown', 'power-loss', 'stop-error')] [strin
 
 function ConvertTo-FakeDate([long] $Ms) { [DateTimeOffset]::FromUnixTimeMilliseconds($Ms).LocalDateTime }
 function Get-Date { ConvertTo-FakeDate $Fake.nowMs }
+if ($Fake['serverFeatures']) { function Get-WindowsFeature([string] $Name) { @{ Installed = $Name -in $Fake.serverFeatures } } }
 function Confirm-SecureBootUEFI { $true }
 function Get-HotFix { $Fake.hotfixes | ForEach-Object { @{ HotFixID = $_; InstalledOn = (Get-Date).Date } } }
 function Get-ComputerInfo { @{ CsDNSHostName = $Fake.name; CsDomain = $Fake.domain; BiosFirmwareType = 2; CsProcessors = @(@{ NumberOfCores = 8 }) } }

@@ -203,9 +203,15 @@ class SnapshotStepTest {
             Server server = fleet.server(name);
             server.given("$Fake.nodes = @{}; $Fake.biosGuid = '33221142-5544-7766-%s'; $Fake.domainRole = %d"
                     .formatted(serial, name.startsWith("dc") ? 5 : 3));
+            server.given("$Fake.serverFeatures = @('Web-Server')");
             server.install("").succeeded();
             servers.add(server);
         }
+        // The hardware IDs reach patch-service together with the roles.
+        OwnStack.await(() -> fleet.patch("GET", "/inventory", null)
+                .path("items")
+                .valueStream()
+                .allMatch(machine -> machine.path("roles").toString().contains("web-server")));
         fleet.patch("POST", "/resume", "{}");
         return servers;
     }
