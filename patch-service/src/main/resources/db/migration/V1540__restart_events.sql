@@ -12,6 +12,7 @@ begin
         s.machine, json_build_object('until', new.until)::text
     from webhook w
     where w.fleet = s.fleet and w.restarts and (s.holder <> 'agent' or tg_op <> 'DELETE' and exists (
-        select from unit u where u.fleet = s.fleet and u.unit = s.unit and u.command_restart));
+        select from unit u
+        where u.fleet = s.fleet and u.unit = s.unit and u.command_restart and u.command_withheld is null));
     return null;
 end $$;
