@@ -33,7 +33,7 @@ public final class Applications {
     }
 
     private final NavigableMap<String, Values> byMachine;
-    private final NavigableMap<String, List<String>> byApplication = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, List<String>> byApplication = new HashMap<>();
     private final Map<String, String> spellings = new HashMap<>();
 
     private Applications(NavigableMap<String, Values> byMachine) {
@@ -61,9 +61,10 @@ public final class Applications {
         entries.forEach(entry -> entry.machines().forEach(next::remove));
         Map<String, String> spelled = new HashMap<>(spellings);
         spelled.values().removeIf(name -> machinesOf(name).stream().noneMatch(next::containsKey));
+        Map<String, String> byWritten = new HashMap<>();
         for (ApplicationEntry entry : entries) {
             String written = entry.application();
-            String application = written == null ? null : spelled.computeIfAbsent(Names.key(written), key -> written);
+            String application = written == null ? null : byWritten.computeIfAbsent(written, same -> spelled.computeIfAbsent(Names.key(same), key -> same));
             Values values = new Values(application, sorted(entry.needs()));
             if (!values.equals(Values.NONE)) {
                 entry.machines().forEach(machine -> next.put(machine, values));
@@ -140,7 +141,7 @@ public final class Applications {
 
     /// The applications, in order.
     public List<String> names() {
-        return List.copyOf(byApplication.keySet());
+        return sorted(byApplication.keySet());
     }
 
     /// The application's name as the fleet spells it.

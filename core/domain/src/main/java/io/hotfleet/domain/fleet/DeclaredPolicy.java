@@ -174,18 +174,21 @@ public record DeclaredPolicy(
                 merged(byRing(setting.setIn(live)), byRing(setting.statedIn(owned)), byRing(setting.statedIn(this)));
             case SettingType.Placements() ->
                 placements == null ? live.placements() : PlacementLists.merged(live.allPlacements(), placements);
-            case SettingType.Applications() ->
-                applications == null
-                        ? live.applications()
-                        : Applications.of(live.allApplications())
-                                .overlaid(Applications.of(applications))
-                                .stored();
+            case SettingType.Applications() -> overlaid(live.applications(), applications);
             case SettingType.Freezes() -> mergedFreezes(live.freezes(), owned.freezes, freezes);
             default ->
                 decides(setting)
                         ? setting.statedOver(live, this)
                         : setting.setIn(owned.states(setting) ? Policy.DEFAULT : live);
         });
+    }
+
+    private static @Nullable List<ApplicationEntry> overlaid(
+            @Nullable List<ApplicationEntry> live, @Nullable List<ApplicationEntry> stated) {
+        if (live == null || stated == null) {
+            return live == null ? stated : live;
+        }
+        return Applications.of(live).overlaid(Applications.of(stated)).stored();
     }
 
     /// An extra window was agreed for the machines that its ring named, so it ends with a ring that names others.
