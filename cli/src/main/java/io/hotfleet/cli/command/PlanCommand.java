@@ -7,13 +7,17 @@ import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.vendor.LocalVendorData;
+import io.hotfleet.domain.application.ApplicationStructure;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.ApplicationPlan;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.planner.outage.ApplicationStructures;
 import io.hotfleet.rehearsal.MonthPlan;
+import io.hotfleet.rehearsal.simulation.PlannerInput;
 import io.hotfleet.report.plan.PlanReport;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.stack.Failure;
@@ -26,6 +30,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,6 +68,12 @@ final class PlanCommand implements Runnable {
             description =
                     "the month to plan (default: that of the next Patch Tuesday); for a live fleet, the last month to include (default: the current one, or the next if that is done)")
     private @Nullable YearMonth month;
+
+    @Option(
+            names = "--application",
+            paramLabel = "NAME",
+            description = "show only this application's machines and outages, and the machines that interrupt it")
+    private @Nullable String application;
 
     @Option(
             names = "--seed",
@@ -112,7 +123,7 @@ final class PlanCommand implements Runnable {
         if (seed != null || releases != null) {
             throw Failure.badInput("--seed and --releases apply only to files");
         }
-        return LivePlan.fetch(connection, name, month);
+        return LivePlan.fetch(connection, name, month, application);
     }
 
     private UpdatePlan ofFiles(Map<String, OutputFile> wanted) {
@@ -127,13 +138,20 @@ final class PlanCommand implements Runnable {
         // Strict like apply, because a row that was skipped would change the rings of other machines.
         Fleet read = new Assessments(vendor).fleet(LocalFiles.sources(inputs), true);
         boolean past = month != null && month.isBefore(comingMonth());
-        return MonthPlan.of(
+        Optional<ApplicationStructure> selected =
+                Optional.ofNullable(application).map(name -> structure(read, name));
+        UpdatePlan plan = MonthPlan.of(
                         read,
                         month == null ? comingMonth() : month,
                         Objects.requireNonNullElse(seed, 1L),
                         vendor,
                         overlay.isEmpty() ? List.of() : LocalFiles.releases(overlay.getFirst()))
                 .with(past ? List.of(Diagnostic.of(DiagnosticCode.PLAN_IN_THE_PAST)) : catchUp(read, vendor));
+        return selected.map(one -> ApplicationPlan.of(plan, one)).orElse(plan);
+    }
+
+    private static ApplicationStructure structure(Fleet read, String application) {
+        return new ApplicationStructures(PlannerInput.topology(read)).require(application, "--application");
     }
 
     /// Judges the day before, because on a Patch Tuesday the new updates are part of the plan.

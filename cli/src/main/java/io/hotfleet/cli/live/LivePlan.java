@@ -13,13 +13,16 @@ public final class LivePlan {
 
     private LivePlan() {}
 
-    public static UpdatePlan fetch(ConnectionOptions connection, String fleet, @Nullable YearMonth month) {
+    public static UpdatePlan fetch(
+            ConnectionOptions connection, String fleet, @Nullable YearMonth month, @Nullable String application) {
         try (Connection open = connection.open()) {
             open.awaitStart();
             new DeployedVendorData(open::client).warnIfOutOfDate();
             return new Deployment(open)
                     .fleet(fleet)
-                    .get(JsonApi.with("/plan", "month", month), UpdatePlan.class)
+                    .get(
+                            JsonApi.with(JsonApi.with("/plan", "month", month), "application", application),
+                            UpdatePlan.class)
                     .received();
         }
     }

@@ -112,6 +112,12 @@ public final class NotifyCommand {
                 description = "when the next 24 hours' restarts are announced (default: 15:00)")
         private @Nullable String restartsAt;
 
+        @Option(
+                names = "--application",
+                paramLabel = "NAME",
+                description = "send only restarts and end, for this application's servers and those that interrupt it")
+        private @Nullable String application;
+
         @Option(names = "--replace", description = "replace a target of the same name")
         private boolean replace;
 
@@ -134,6 +140,9 @@ public final class NotifyCommand {
                     .put("language", language)
                     .put("zone", zone == null ? ZoneId.systemDefault().getId() : zone)
                     .put("restartsAt", restartsAt);
+            if (application != null) {
+                body.put("application", application);
+            }
             if (email != null) {
                 email.stream().map(String::strip).forEach(body.putArray("to")::add);
             }
@@ -209,7 +218,8 @@ public final class NotifyCommand {
     }
 
     private static void show(List<MessageTarget> targets) {
-        Table table = new Table("TARGET", "KIND", "TO", "LANGUAGE", "EVENTS", "LAST DELIVERED", "UNSENT", "PROBLEM");
+        Table table = new Table(
+                "TARGET", "KIND", "TO", "LANGUAGE", "EVENTS", "APPLICATION", "LAST DELIVERED", "UNSENT", "PROBLEM");
         for (MessageTarget one : targets) {
             MessageTarget.Settings settings = one.settings();
             table.add(
@@ -218,6 +228,7 @@ public final class NotifyCommand {
                     one.destination(),
                     settings.language(),
                     settings.events().equals(MessageTarget.EVENTS) ? "all" : String.join(",", settings.events()),
+                    Objects.toString(settings.application(), ""),
                     Terminal.time(one.lastDelivered()),
                     one.pending() + one.dead(),
                     one.error() == null

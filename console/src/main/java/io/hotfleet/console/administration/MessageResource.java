@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 class MessageResource {
     private static final String PAGE = "/fleets/{fleet}/messages";
-    private static final MessageTarget.Settings NEW =
-            new MessageTarget.Settings(MessageTarget.EMAIL, List.of(), null, "en", MessageTarget.EVENTS, "", "15:00");
+    private static final MessageTarget.Settings NEW = new MessageTarget.Settings(
+            MessageTarget.EMAIL, List.of(), null, "en", MessageTarget.EVENTS, "", "15:00", null);
 
     private final MessageTargets targets;
 
@@ -77,7 +77,8 @@ class MessageResource {
             @RestForm @Nullable String language,
             @RestForm List<String> events,
             @RestForm @Nullable String zone,
-            @RestForm @Nullable String restartsAt) {
+            @RestForm @Nullable String restartsAt,
+            @RestForm @Nullable String application) {
         List<String> recipients = Stream.of(text(to).split("[,;\\s]+"))
                 .filter(one -> !one.isEmpty())
                 .toList();
@@ -100,7 +101,8 @@ class MessageResource {
                         text(language),
                         events,
                         text(zone),
-                        text(restartsAt)));
+                        text(restartsAt),
+                        Address.orNull(application)));
         return Address.seeOther(PAGE, fleet);
     }
 

@@ -48,5 +48,6 @@ interface MessageTargets {
             String language,
             List<String> events,
             String zone,
-            String restartsAt) {}
+            String restartsAt,
+            @Nullable String application) {}
 }

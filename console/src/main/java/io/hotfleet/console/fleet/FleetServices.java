@@ -3,6 +3,8 @@ package io.hotfleet.console.fleet;
 import io.hotfleet.api.HostRisks;
 import io.hotfleet.api.ServicePage;
 import io.hotfleet.console.session.AsViewer;
+import io.hotfleet.domain.application.ApplicationStructure;
+import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.GET;
@@ -34,6 +36,11 @@ public interface FleetServices {
     @Path("services")
     @ClientQueryParam(name = "brief", value = "true")
     ServicePage endangered(@PathParam("fleet") String fleet, @QueryParam("limit") int limit);
+
+    @GET
+    @Path("applications")
+    Page<ApplicationStructure> applications(
+            @PathParam("fleet") String fleet, @QueryParam("after") @Nullable String after);
 
     @GET
     @Path("host-risks")

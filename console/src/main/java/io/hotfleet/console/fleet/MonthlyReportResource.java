@@ -136,6 +136,7 @@ class MonthlyReportResource {
                         List.of(),
                         null,
                         List.of(),
+                        List.of(),
                         List.of()),
                 page.zone());
     }

@@ -2,6 +2,7 @@ package io.hotfleet.console.fleet;
 
 import io.hotfleet.api.FleetView;
 import io.hotfleet.api.MachineRow;
+import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.CsvDownload;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.PatchNight;
@@ -78,6 +79,7 @@ class PlanResource {
             List<PatchNight> nights,
             String night,
             String search,
+            String application,
             List<List<UpdatePlan.Entry>> rows,
             Map<String, ServerStatus> states,
             @Nullable String next)
@@ -89,13 +91,16 @@ class PlanResource {
             @RestQuery @Nullable String month,
             @RestQuery @DefaultValue("") String search,
             @RestQuery @DefaultValue("") String night,
+            @RestQuery @DefaultValue("") String application,
             @RestQuery int after) {
-        UpdatePlan requested = service.plan(fleet, month).received();
+        String selected = Address.orNull(application);
+        UpdatePlan requested = service.plan(fleet, month, selected).received();
         YearMonth coming = PatchTuesday.nextMonth(requested.from());
         boolean extend = month == null
                 && requested.totals().machines() <= UNASKED_MACHINES_MAX
                 && hasNoNightBefore(requested, coming);
-        UpdatePlan plan = extend ? service.plan(fleet, coming.toString()).received() : requested;
+        UpdatePlan plan =
+                extend ? service.plan(fleet, coming.toString(), selected).received() : requested;
         String wanted = search.strip().toLowerCase(Locale.ROOT);
 
         Map<String, List<UpdatePlan.Entry>> byMachine = plan.machines().stream()
@@ -119,6 +124,7 @@ class PlanResource {
                 PatchNight.of(plan),
                 night,
                 search,
+                application,
                 rows.subList(from, to),
                 states(fleet, plan, search),
                 to < rows.size() ? String.valueOf(to) : null);
@@ -223,11 +229,17 @@ class PlanResource {
     @GET
     @Path("csv")
     @Produces(CsvDownload.MEDIA_TYPE)
-    public Response export(@PathParam("fleet") String fleet, @RestQuery @Nullable String month) {
+    public Response export(
+            @PathParam("fleet") String fleet,
+            @RestQuery @Nullable String month,
+            @RestQuery @Nullable String application) {
         return CsvDownload.attachment(
                 fleet + "-plan.csv",
                 CsvDownload.MEDIA_TYPE,
-                PlanReport.of(service.plan(fleet, month).received(), Language.EN)
+                PlanReport.of(
+                                service.plan(fleet, month, Address.orNull(application))
+                                        .received(),
+                                Language.EN)
                         .render(Format.CSV));
     }
 
@@ -236,12 +248,14 @@ class PlanResource {
     public Response page(
             @PathParam("fleet") String fleet,
             @RestQuery @Nullable String month,
+            @RestQuery @Nullable String application,
             @RestQuery @DefaultValue("en") String lang) {
         return CsvDownload.attachment(
                 fleet + "-plan.html",
                 "text/html;charset=UTF-8",
                 PlanReport.of(
-                                service.plan(fleet, month).received(),
+                                service.plan(fleet, month, Address.orNull(application))
+                                        .received(),
                                 Language.ofCode(lang).orElse(Language.EN))
                         .render(Format.HTML));
     }

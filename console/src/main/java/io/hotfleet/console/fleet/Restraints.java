@@ -50,6 +50,14 @@ interface Restraints {
     @Path("plan")
     UpdatePlan plan(@PathParam("fleet") String fleet, @QueryParam("month") String month);
 
+    /// @param application null for the whole fleet
+    @GET
+    @Path("plan")
+    UpdatePlan plan(
+            @PathParam("fleet") String fleet,
+            @QueryParam("month") String month,
+            @QueryParam("application") String application);
+
     @GET
     @Path("slots")
     Page<RestartSlot> slots(@PathParam("fleet") String fleet, @QueryParam("after") String after);

@@ -5,7 +5,9 @@ import io.hotfleet.api.HostRisks;
 import io.hotfleet.api.ServicePage;
 import io.hotfleet.api.ServiceView;
 import io.hotfleet.console.node.Pods;
+import io.hotfleet.domain.application.ApplicationStructure;
 import io.hotfleet.planner.registry.ServiceRisks;
+import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -47,12 +49,16 @@ class ServiceResource {
             boolean ofPods,
             List<String> owners,
             @Nullable ServiceView firstGuess,
-            boolean lacksAgents)
+            boolean lacksAgents,
+            Page<ApplicationStructure> applications)
             implements TemplateInstance {}
 
     @GET
     public TemplateInstance list(
-            @PathParam("fleet") String fleet, @RestQuery @Nullable String after, @RestQuery boolean saved) {
+            @PathParam("fleet") String fleet,
+            @RestQuery @Nullable String after,
+            @RestQuery @Nullable String afterApplication,
+            @RestQuery boolean saved) {
         ServicePage page = services.page(fleet, after);
         HostRisks present = services.hostRisks(fleet);
         List<String> owners = page.items().stream()
@@ -68,7 +74,15 @@ class ServiceResource {
                 .findFirst()
                 .orElse(null);
         boolean lacksAgents = rows.stream().anyMatch(row -> row.count("never-seen") > 0);
-        return new ServiceList(fleet, page, rows, pods.run(fleet), owners, firstGuess, lacksAgents);
+        return new ServiceList(
+                fleet,
+                page,
+                rows,
+                pods.run(fleet),
+                owners,
+                firstGuess,
+                lacksAgents,
+                services.applications(fleet, afterApplication));
     }
 
     private Optional<String> owner(String fleet, ClusterView cluster) {

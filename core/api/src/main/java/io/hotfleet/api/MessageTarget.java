@@ -1,5 +1,6 @@
 package io.hotfleet.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -26,8 +27,12 @@ public record MessageTarget(
     public static final List<String> EVENTS =
             List.of("hold", "finding", "failure", "not-back", "approval", "deadline", "restarts", "end", "summary");
 
+    /// Those that a target for one application can get.
+    public static final List<String> APPLICATION_EVENTS = List.of("restarts", "end");
+
     /// @param urlSecret the name of the file with the Workflows address
     /// @param restartsAt the time of day in `zone` at which the next 24 hours' restarts are announced
+    /// @param application null for the whole fleet
     @Schema(name = "MessageSettings")
     public record Settings(
             String kind,
@@ -36,7 +41,10 @@ public record MessageTarget(
             String language,
             List<String> events,
             String zone,
-            String restartsAt) {}
+            String restartsAt,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String application) {}
 
     /// @param error why the message did not reach all recipients
     @Schema(name = "TestMessageResult")

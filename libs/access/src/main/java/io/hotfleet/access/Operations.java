@@ -89,6 +89,7 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/stress-input viewer
             GET    /api/v1/fleets/{fleet}/host-risks viewer
             GET    /api/v1/fleets/{fleet}/services viewer
+            GET    /api/v1/fleets/{fleet}/applications viewer
             POST   /api/v1/fleets/{fleet}/change-preview viewer
             POST   /api/v1/fleets/{fleet}/machine-edits operator
             PUT    /api/v1/fleets/{fleet}/witnesses/{cluster} operator

@@ -116,7 +116,8 @@ record OpenMonth(
                 TableFindings.of(plan.definition().policy().tables()).leftOut().stream()
                         .filter(name -> in.known().topology().find(name).isEmpty())
                         .toList(),
-                new MonthSteps(in).between(from, end));
+                new MonthSteps(in).between(from, end),
+                MonthOutages.of(in, known.topology(), from, Minutes.of(to)));
     }
 
     private static boolean isAutomaticHold(MonthlyRecord one) {

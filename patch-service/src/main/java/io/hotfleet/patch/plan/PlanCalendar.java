@@ -74,7 +74,7 @@ public record PlanCalendar(
         if (groups.size() > GROUPS_MAX) {
             throw ProblemException.invalid(
                     "cluster",
-                    "the calendar would have %,d events a month, and the limit is %d; filter it by cluster, machine or role"
+                    "the calendar would have %,d events a month, and the limit is %d; filter it by cluster, machine, role or application"
                             .formatted(groups.size(), GROUPS_MAX));
         }
         long months = Math.min(

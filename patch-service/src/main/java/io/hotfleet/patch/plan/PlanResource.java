@@ -1,9 +1,12 @@
 package io.hotfleet.patch.plan;
 
+import io.hotfleet.domain.application.ApplicationStructure;
+import io.hotfleet.domain.fleet.ApplicationPlan;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.patch.application.LiveApplications;
 import io.hotfleet.patch.fleet.Audiences;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.renewal.FleetRenewal;
@@ -35,8 +38,16 @@ class PlanResource {
     private final LiveFleets fleets;
     private final ProblemLists problems;
     private final Audiences audiences;
+    private final LiveApplications applications;
 
-    PlanResource(LivePlans plans, LiveFleets fleets, ProblemLists problems, Audiences audiences, FleetRenewal renewal) {
+    PlanResource(
+            LivePlans plans,
+            LiveFleets fleets,
+            ProblemLists problems,
+            Audiences audiences,
+            FleetRenewal renewal,
+            LiveApplications applications) {
+        this.applications = applications;
         this.renewal = renewal;
         this.audiences = audiences;
         this.fleets = fleets;
@@ -49,8 +60,13 @@ class PlanResource {
             summary = "Plan which machine of a live fleet gets which update when",
             description =
                     "Runs the rollout engine ahead on a copy of the fleet. The plan assumes that the fleet is running, that every rollout is approved and that nothing fails."
-                            + " month, such as 2027-01, is the last month to include. The default is the current month, or the next if that is done.")
-    public UpdatePlan plan(@PathParam("fleet") FleetId fleet, @RestQuery @Nullable YearMonth month) {
+                            + " month, such as 2027-01, is the last month to include. The default is the current month, or the next if that is done."
+                            + " application selects its machines and those that interrupt it.")
+    public UpdatePlan plan(
+            @PathParam("fleet") FleetId fleet,
+            @RestQuery @Nullable YearMonth month,
+            @RestQuery @Nullable String application) {
+        ApplicationStructure selected = application == null ? null : applications.selected(fleet, application);
         // The plan itself names the machines that are held for lack of an entitlement.
         renewal.catchUp(fleets, fleet);
         UpdatePlan plan = plans.plan(fleet, month == null ? new PlanScope.Next(true) : new PlanScope.Through(month));
@@ -62,7 +78,7 @@ class PlanResource {
                 fleets.read(fleet, in -> in.known().plan().definition().policy())
                         .tables());
         // A policy that cannot work is the plan's first diagnostic.
-        return plan.withPatchGroups(found)
+        UpdatePlan whole = plan.withPatchGroups(found)
                 .with(found.forLiveFleet().questions().stream()
                         .map(ColumnQuestion::warning)
                         .toList())
@@ -70,5 +86,6 @@ class PlanResource {
                         .filter(problem -> problem.kind() != ProblemKind.POLICY)
                         .map(problem -> problem.view(audiences.ofCaller(fleet), FleetProblem.SHOWN_MAX))
                         .toList());
+        return selected == null ? whole : ApplicationPlan.of(whole, selected);
     }
 }

@@ -56,7 +56,13 @@ record MessageTargetBody(
         @Schema(description = "When the restarts of the next 24 hours are announced. The default is 15:00.")
         @Pattern(regexp = "([01][0-9]|2[0-3]):[0-5][0-9]", message = "must be a time of day, such as 15:00")
         @Nullable
-        String restartsAt)
+        String restartsAt,
+
+        @Schema(
+                description =
+                        "Limits the target to this application's machines and those that interrupt it. It then gets only the events restarts and end.")
+        @Nullable
+        String application)
         implements BodyRules {
 
     private static final int RECIPIENTS_MAX = 20;
@@ -86,6 +92,11 @@ record MessageTargetBody(
         if (events != null && !events.stream().filter(Objects::nonNull).allMatch(MessageTarget.EVENTS::contains)) {
             faults.add("/events", "must be some of " + String.join(", ", MessageTarget.EVENTS));
         }
+        if (application != null
+                && events != null
+                && events.stream().filter(Objects::nonNull).noneMatch(MessageTarget.APPLICATION_EVENTS::contains)) {
+            faults.add("/events", "must include restarts or end, because a target for an application gets no others");
+        }
         try {
             var _ = ZoneId.of(zoneOrDefault());
         } catch (DateTimeException unknown) {
@@ -93,7 +104,8 @@ record MessageTargetBody(
         }
     }
 
-    MessageTarget.Settings settings() {
+    /// @param spelled the application as the fleet spells it
+    MessageTarget.Settings settings(@Nullable String spelled) {
         return new MessageTarget.Settings(
                 kind,
                 recipients().stream().distinct().toList(),
@@ -101,9 +113,11 @@ record MessageTargetBody(
                 Objects.requireNonNullElse(language, "en"),
                 MessageTarget.EVENTS.stream()
                         .filter(event -> events == null || events.contains(event))
+                        .filter(event -> application == null || MessageTarget.APPLICATION_EVENTS.contains(event))
                         .toList(),
                 zoneOrDefault(),
-                Objects.requireNonNullElse(restartsAt, "15:00"));
+                Objects.requireNonNullElse(restartsAt, "15:00"),
+                spelled);
     }
 
     boolean keepsAddress() {

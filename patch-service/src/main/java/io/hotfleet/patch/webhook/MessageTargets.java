@@ -2,6 +2,7 @@ package io.hotfleet.patch.webhook;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.api.MessageTarget;
+import io.hotfleet.patch.application.LiveApplications;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.webhook.message.Composer;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.NullMarked;
 /// What an administrator does with message targets; any instance may.
 @NullMarked
 @Singleton
-record MessageTargets(LiveFleets fleets, Messenger messenger, Composer composer, ObjectMapper json) {
+record MessageTargets(
+        LiveFleets fleets, Messenger messenger, Composer composer, ObjectMapper json, LiveApplications applications) {
 
     List<MessageTarget> all(FleetId fleet) {
         return fleets.read(fleet, in -> tables(in).all()).stream()
@@ -31,7 +33,13 @@ record MessageTargets(LiveFleets fleets, Messenger messenger, Composer composer,
 
     MessageTarget store(FleetId fleet, String name, MessageTargetBody body) {
         long minute = fleets.read(fleet, LiveTransaction::minute);
-        MessageTarget.Settings settings = body.settings();
+        String application = body.application() == null
+                ? null
+                : applications
+                        .of(fleet)
+                        .require(body.application(), "/application")
+                        .application();
+        MessageTarget.Settings settings = body.settings(application);
         // An address in a file is checked first, because the edit must not block.
         if (settings.urlSecret() != null) {
             messenger.requireUsable(settings, null);

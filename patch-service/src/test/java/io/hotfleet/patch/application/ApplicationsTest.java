@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.rollout.LiveTest;
 import io.hotfleet.patch.testing.Api;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
+import io.restassured.response.Response;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,6 +83,65 @@ class ApplicationsTest extends LiveTest {
                 .filteredOn(machine -> !machine.get("exceptions").isEmpty())
                 .map(machine -> machine.get("name").asText())
                 .containsExactly("app", "web");
+    }
+
+    @Test
+    void heldApplicationKeepsItsDatabaseFromRestarting() {
+        Api.put(fleet.path("/holds/close"), Map.of("application", ERP, "reason", "month-end close"))
+                .ok();
+        settle(Duration.ofMinutes(1));
+
+        assertThat(commanded()).containsExactly("other");
+    }
+
+    @Test
+    void applicationHasItsTiersAndTheServersThatStopIt() {
+        assertThat(get("/applications").get("items").toString().replace('"', '\''))
+                .isEqualTo("[{'application':'ERP & Co','tiers':[{'machines':['app'],'needs':['db']},"
+                        + "{'machines':['web'],'needs':['app']}],'stoppedBy':['app','db','web']}]");
+    }
+
+    @Test
+    void planAndCalendarHaveItsServersAndThoseThatInterruptIt() {
+        edit(Map.of("machines", List.of("app", "web"), "application", "erp")).ok();
+        edit(Map.of("machines", List.of("other"), "application", "crm")).ok();
+
+        JsonNode plan = get("/plan?month=2025-01&application=ERP");
+
+        assertThat(plan.get("machines").findValuesAsText("name")).containsOnly("db", "app", "web");
+        assertThat(plan.get("outages").findValuesAsText("application")).containsOnly("erp");
+        assertThat(calendar("erp").asString().replace("\r\n ", ""))
+                .contains("3 machines", "db", "web")
+                .doesNotContain("4 machines", ": other");
+        assertThat(calendar("erq").statusCode()).isEqualTo(400);
+        assertThat(refusal(Api.call("GET", fleet.path("/plan?application=erq"), "")))
+                .contains("did you mean 'erp'?");
+    }
+
+    @Test
+    void monthlyReportHasTheOutagesThatFollowFromReportedDowntimes() {
+        Api.put(fleet.path("/holds/all"), Map.of("reason", "only the reports count"))
+                .ok();
+        settle(Duration.ofHours(2));
+        fleet.report("other", Map.of("outcome", "RESTARTED", "kb", "KB5048667", "downSeconds", 600));
+        fleet.report("db", Map.of("outcome", "RESTARTED", "kb", "KB5048667", "downSeconds", 480));
+        settle(Duration.ofMinutes(5));
+
+        assertThat(get("/monthly-reports/2025-01").get("outages"))
+                .singleElement()
+                .satisfies(outage -> {
+                    assertThat(outage.get("application").asText()).isEqualTo(ERP);
+                    assertThat(Duration.between(
+                                    Instant.parse(outage.get("from").asText()),
+                                    Instant.parse(outage.get("to").asText())))
+                            .hasMinutes(8);
+                    assertThat(outage.get("causes")).map(JsonNode::asText).containsExactly("db");
+                    assertThat(outage.get("interrupted")).map(JsonNode::asText).containsExactly("app", "web");
+                });
+    }
+
+    private Response calendar(String application) {
+        return RestAssured.given().queryParam("application", application).get("/api/v1/" + fleet.path("/calendar.ics"));
     }
 
     private List<String> commanded() {

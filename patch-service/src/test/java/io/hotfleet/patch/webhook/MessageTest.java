@@ -408,6 +408,45 @@ class MessageTest extends LiveTest {
     }
 
     @Test
+    void targetOfAnApplicationGetsOnlyTheRestartsThatConcernItAndTheirEnd() throws Exception {
+        inJanuary("{'approvalRequired': true, 'rings': [{'name': 'all', 'sharePercent': 100}]}")
+                .machines(null, List.of("db-1", "erp-1", "lab-1"));
+        setApplication("erp");
+        assertThat(target("owner", OPS + ", 'application': 'erq'").status()).isEqualTo(400);
+        LocalTime inTwoHours = LocalTime.ofInstant(clock.instant().plusSeconds(7_200), ZoneId.of("UTC"))
+                .truncatedTo(ChronoUnit.MINUTES);
+        JsonNode stored = target(
+                        "owner",
+                        "'kind': 'email', 'to': ['ops@contoso.example'], 'application': 'ERP', 'restartsAt': '%s'"
+                                .formatted(inTwoHours))
+                .ok();
+        assertThat(stored.at("/settings/events")).map(JsonNode::asText).containsExactly("restarts", "end");
+
+        assertThat(mail()).contains("2 machines restart", ": db-1", ": erp-1").doesNotContain("lab-1");
+
+        Api.put(fleet.path("/approvals/" + ROLLOUT), Map.of("reference", "CHG1"))
+                .ok();
+        for (int turn = 0; turn < 4; turn++) {
+            settle(Duration.ofMinutes(1));
+            fleet.commands().forEach(fleet::done);
+        }
+        assertThat(mail())
+                .contains("Rollout finished", "belong to erp or interrupt it: db-1, erp-1.", "None of them lacks")
+                .doesNotContain("lab-1");
+
+        setApplication("shop");
+        assertThat(mail()).contains("The application no longer exists");
+        assertThat(mail()).isEmpty();
+    }
+
+    private void setApplication(String name) {
+        Api.post(
+                        fleet.path("/machine-edits"),
+                        Map.of("machines", List.of("erp-1"), "application", name, "needs", List.of("db-1")))
+                .ok();
+    }
+
+    @Test
     void removalByHandIsNoFailedInstallation() throws Exception {
         inJanuary("{}").machines(null, List.of("web"));
         target("ops", OPS).ok();

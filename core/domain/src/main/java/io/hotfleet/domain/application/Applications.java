@@ -64,7 +64,9 @@ public final class Applications {
         Map<String, String> byWritten = new HashMap<>();
         for (ApplicationEntry entry : entries) {
             String written = entry.application();
-            String application = written == null ? null : byWritten.computeIfAbsent(written, same -> spelled.computeIfAbsent(Names.key(same), key -> same));
+            String application = written == null
+                    ? null
+                    : byWritten.computeIfAbsent(written, same -> spelled.computeIfAbsent(Names.key(same), key -> same));
             Values values = new Values(application, sorted(entry.needs()));
             if (!values.equals(Values.NONE)) {
                 entry.machines().forEach(machine -> next.put(machine, values));

@@ -247,6 +247,25 @@ public record UpdatePlan(
                 outages);
     }
 
+    UpdatePlan withOutages(List<ApplicationOutage> selected) {
+        return new UpdatePlan(
+                fleet,
+                month,
+                from,
+                until,
+                paused,
+                rings,
+                totals,
+                machines,
+                diagnostics,
+                warnings,
+                late,
+                problems,
+                days,
+                patchGroups,
+                selected);
+    }
+
     public String ringLabel(Entry entry) {
         return String.valueOf(TableFindings.label(patchGroups.get(entry.name()), entry.ring()));
     }

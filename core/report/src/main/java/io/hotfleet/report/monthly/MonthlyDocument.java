@@ -98,6 +98,7 @@ public final class MonthlyDocument {
                         MonthlyTable.exceptions(report),
                         MonthlyTable.servers(report, machines, reader)),
                 Stream.of(
+                                MonthlyTable.outages(report),
                                 MonthlyTable.events(machines, false),
                                 MonthlySteps.of(report, machines),
                                 MonthlyTable.groupedCves(report.cves()))
@@ -217,6 +218,9 @@ public final class MonthlyDocument {
                 sheet(MonthlyTable.unprotected(report.machines(), summary.zone()))));
         if (!report.steps().isEmpty()) {
             sheets.add(sheet(MonthlySteps.of(report, report.machines())));
+        }
+        if (!report.outages().isEmpty()) {
+            sheets.add(sheet(MonthlyTable.outages(report)));
         }
         return XlsxReport.write(XlsxReport.SHEET_ROWS_MAX, sheets.toArray(XlsxReport.Sheet[]::new));
     }

@@ -1,6 +1,7 @@
 package io.hotfleet.report.monthly;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.domain.fleet.ServerStatus;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param exceptionsOmitted the number of exceptions beyond the limit of the list
 /// @param restartsSaved the servers that got a hotpatch and did not restart; null in the reports of earlier versions
 /// @param leftOut the servers that the fleet's tables list and leave out, whose state is unknown
+/// @param outages of applications, the earliest first
 @NullMarked
 public record MonthlyReport(
         String fleet,
@@ -39,10 +41,12 @@ public record MonthlyReport(
         List<MonthlyCve> cves,
         @Nullable Integer restartsSaved,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> leftOut,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MonthlyStep> steps) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MonthlyStep> steps,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ApplicationOutage> outages) {
     public MonthlyReport {
         leftOut = Objects.requireNonNullElse(leftOut, List.of());
         steps = Objects.requireNonNullElse(steps, List.of());
+        outages = Objects.requireNonNullElse(outages, List.of());
     }
 
     /// One step of a command that reached its machine.

@@ -2,11 +2,13 @@ package io.hotfleet.report.monthly;
 
 import static io.hotfleet.report.wording.Language.tr;
 
+import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.fleet.TableFindings;
+import io.hotfleet.domain.message.ApplicationOutageText;
 import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.PageText;
@@ -17,6 +19,7 @@ import io.hotfleet.report.monthly.MonthlyReport.MonthlyCve;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMachine;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecord;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecordKind;
+import io.hotfleet.report.section.ApplicationOutageTable;
 import io.hotfleet.report.section.Section;
 import io.hotfleet.report.section.Section.Column;
 import io.hotfleet.report.wording.Language;
@@ -150,6 +153,31 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                 report.approvals().stream()
                         .map(one -> row(one.subject(), kind(one), one.text(), by(one), one.since(), one.ended()))
                         .toList());
+    }
+
+    static MonthlyTable outages(MonthlyReport report) {
+        return new MonthlyTable(
+                "outages",
+                ApplicationOutageTable.title(),
+                List.of(
+                        Column.text(Language.text(ApplicationOutageText.APP_OUTAGES_APPLICATION.of())),
+                        Column.wrapped(tr("Began")),
+                        Column.number(tr("Minutes")),
+                        Column.wrapped(Language.text(ApplicationOutageText.APP_OUTAGES_CAUSES.of())),
+                        Column.wrapped(Language.text(ApplicationOutageText.APP_OUTAGES_INTERRUPTED.of()))),
+                report.outages().stream()
+                        .sorted(Comparator.comparing(ApplicationOutage::application, String.CASE_INSENSITIVE_ORDER))
+                        .map(one -> row(
+                                one.application(),
+                                one.from(),
+                                one.minutes(),
+                                firstNames(one.causes()),
+                                firstNames(one.interrupted())))
+                        .toList());
+    }
+
+    private static Names firstNames(List<String> all) {
+        return new Names(all.stream().limit(NAMES_MAX).toList(), all.size() > NAMES_MAX);
     }
 
     static MonthlyTable exceptions(MonthlyReport report) {

@@ -2,6 +2,7 @@ package io.hotfleet.report.monthly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.RolloutReason;
@@ -121,7 +122,8 @@ class MonthlyDocumentTest {
             List.of(),
             1,
             List.of(),
-            List.of());
+            List.of(),
+            List.of(new ApplicationOutage("erp", FROM, FROM.plusSeconds(480), List.of("db-7"), List.of("erp-7"))));
 
     @Test
     void pageListsTheStepsOfItsServersWithTheirNotesAsText() {
@@ -145,7 +147,8 @@ class MonthlyDocumentTest {
                 List.of(
                         new MonthlyReport.MonthlyStep(
                                 server, "snapshot", "KB5131077", AT, "done", "<b>vm-7", true, null),
-                        new MonthlyReport.MonthlyStep(server, "downtime", null, AT, "unanswered", "", false, null)));
+                        new MonthlyReport.MonthlyStep(server, "downtime", null, AT, "unanswered", "", false, null)),
+                List.of());
 
         byte[] page =
                 MonthlyDocument.of(report, Language.DE, ZoneOffset.UTC, 10).render(Format.HTML);
@@ -213,6 +216,22 @@ class MonthlyDocumentTest {
                 .asString()
                 .contains("change-board,'=CHG1001,,Hold: close (sql) by dba from %s until %s: <script>year-end"
                         .formatted(FROM, TO));
+    }
+
+    @Test
+    void everyReaderGetsTheOutagesOfApplications() throws IOException {
+        assertThat(text(Format.TEXT, Language.EN)).containsPattern("erp .* 8 +db-7 +erp-7");
+        assertThat(text(Format.HTML, Language.DE)).contains("Minuten", "db-7");
+        assertThat(MonthlyDocument.view(REPORT, List.of(), Language.EN, ZoneOffset.UTC)
+                        .parts())
+                .anyMatch(part -> part.rows().toString().contains("db-7"));
+        try (ReadableWorkbook workbook =
+                new ReadableWorkbook(new ByteArrayInputStream(render(Format.XLSX, Language.DE)))) {
+            Row row = workbook.getSheets().toList().getLast().read().get(1);
+
+            assertThat(row.getCellText(0)).isEqualTo("erp");
+            assertThat(row.getCellAsNumber(2)).contains(new BigDecimal("8"));
+        }
     }
 
     @Test
@@ -306,6 +325,7 @@ class MonthlyDocumentTest {
                 0,
                 List.of(),
                 1,
+                List.of(),
                 List.of(),
                 List.of());
     }

@@ -66,7 +66,8 @@ public final class PendingReports {
         return () -> !found.get().isEmpty();
     }
 
-    private static List<NodeReport> reports(Iterable<Row> rows) {
+    /// @param rows of the history, with the columns that the queries above select
+    public static List<NodeReport> reports(Iterable<Row> rows) {
         List<NodeReport> reports = new ArrayList<>();
         for (Row row : rows) {
             Long command = row.getLong(3);

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Tonight's restarts. A target's day begins at its `restartsAt`, and is one topic. So its list is sent then, and a
@@ -47,8 +48,15 @@ final class Restarts {
             @Nullable String problem) {}
 
     /// Must not be called in a transaction.
+    ///
+    /// @param isConcerned takes the name of a machine
     Optional<Topic> topic(
-            FleetId fleet, Set<RolloutId> running, MessageTarget.Settings settings, Instant real, Instant fleetTime) {
+            FleetId fleet,
+            Set<RolloutId> running,
+            MessageTarget.Settings settings,
+            Predicate<String> isConcerned,
+            Instant real,
+            Instant fleetTime) {
         if (!settings.events().contains(Topic.Kind.RESTARTS.event)) {
             return Optional.empty();
         }
@@ -69,7 +77,8 @@ final class Restarts {
         Instant until = fleetTime.plus(Duration.between(real, end.toInstant()));
         Map<String, Function<Words, String>> items = new LinkedHashMap<>();
         for (UpdatePlan.Entry entry : outlook.restarts()) {
-            if (entry.localStart().toInstant().isBefore(until)
+            if (isConcerned.test(entry.name())
+                    && entry.localStart().toInstant().isBefore(until)
                     && entry.localEnd().toInstant().isAfter(fleetTime)) {
                 items.putIfAbsent(entry.name(), words -> line(entry, words));
             }

@@ -48,6 +48,7 @@ record Topic(
         FINISHED("end"),
         RESTARTS_UNKNOWN("restarts"),
         RESTARTS("restarts"),
+        APPLICATION_MISSING("restarts"),
         SUMMARY("summary");
 
         final String event;
@@ -92,6 +93,22 @@ record Topic(
                 items.size(),
                 rollout != null ? "/rollouts/" + rollout.id() : kind.isPlanned() ? "/plan" : "",
                 List.of());
+    }
+
+    /// The same with further sentences before its own.
+    Topic preceded(Function<Words, List<String>> first) {
+        return new Topic(
+                subject,
+                event,
+                rank,
+                rollout,
+                heading,
+                words -> Stream.concat(first.apply(words).stream(), sentences.apply(words).stream())
+                        .toList(),
+                items,
+                count,
+                page,
+                actions);
     }
 
     /// @param cause the sentences before the remedy

@@ -3,6 +3,7 @@ package io.hotfleet.patch.webhook.message;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.api.MessageTarget;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.patch.application.LiveApplications;
 import io.hotfleet.patch.fleet.FleetNotFound;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
@@ -27,7 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Puts messages into the outbox. A fleet without targets is not read, and the others only when their revision has
 /// changed ([FleetRevisions]). Whether a message is due is decided in every pass, because that depends on real time.
@@ -52,6 +55,7 @@ public final class Watcher {
     private final FleetRevisions revisions;
     private final MessageConfig config;
     private final ObjectMapper json;
+    private final LiveApplications applications;
     private final Map<FleetId, Reading> readings = new ConcurrentHashMap<>();
 
     Watcher(
@@ -62,7 +66,9 @@ public final class Watcher {
             ProblemLists problems,
             FleetRevisions revisions,
             MessageConfig config,
-            ObjectMapper json) {
+            ObjectMapper json,
+            LiveApplications applications) {
+        this.applications = applications;
         this.fleets = fleets;
         this.composer = composer;
         this.restarts = restarts;
@@ -74,13 +80,16 @@ public final class Watcher {
     }
 
     /// A fleet as of one moment.
+    ///
+    /// @param applications by the name that a target has
     private record Reading(
             int fleet,
             Revision revision,
             Instant fleetTime,
             Situation situation,
             DeadlineTopics.Basis deadlines,
-            Map<StoredTarget, Announcements> targets) {}
+            Map<StoredTarget, Announcements> targets,
+            Map<String, ApplicationNews> applications) {}
 
     /// Looks at each fleet once, on the caller's thread.
     public void watch() {
@@ -126,13 +135,17 @@ public final class Watcher {
         Instant real = fleets.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         reading.targets().forEach((target, memory) -> {
             MessageTarget view = target.view();
+            ApplicationNews application =
+                    reading.applications().get(view.settings().application());
+            Stream<Topic> ofRollouts = reading.situation().topics(target.since());
             List<Topic> topics =
-                    new ArrayList<>(reading.situation().topics(target.since()).toList());
+                    new ArrayList<>(application == null ? ofRollouts.toList() : application.among(ofRollouts));
+            Predicate<String> isConcerned = application == null ? _ -> true : application.names()::contains;
             List<String> events = view.settings().events();
             reading.situation().problems().forEach((problem, topic) -> {
                 boolean ownFailure = problem.kind() == ProblemKind.TARGET_FAILING
                         && problem.id().equals(view.target());
-                if (!ownFailure && !topic.event().equals(Topic.Kind.LATE.event)) {
+                if (application == null && !ownFailure && !topic.event().equals(Topic.Kind.LATE.event)) {
                     topics.add(topic);
                 }
             });
@@ -140,7 +153,13 @@ public final class Watcher {
                 topics.add(reading.situation()
                         .summary(real.atZone(ZoneId.of(view.settings().zone()))));
             }
-            restarts.topic(fleet, reading.situation().running(), view.settings(), real, reading.fleetTime())
+            restarts.topic(
+                            fleet,
+                            reading.situation().running(),
+                            view.settings(),
+                            isConcerned,
+                            real,
+                            reading.fleetTime())
                     .ifPresent(topics::add);
             if (events.contains(Topic.Kind.LATE.event)) {
                 topics.addAll(deadlines.of(
@@ -171,12 +190,22 @@ public final class Watcher {
 
     private Reading read(LiveTransaction in, Revision revision) {
         TargetTables tables = new TargetTables(in.sql(), in.fleet(), json);
+        List<StoredTarget> targets = tables.all();
+        Map<String, ApplicationNews> news = new HashMap<>();
+        targets.stream()
+                .flatMap(target -> Stream.ofNullable(target.view().settings().application()))
+                .forEach(name -> news.computeIfAbsent(name, _ -> applications
+                        .of(in.known().topology())
+                        .find(name)
+                        .map(structure -> ApplicationNews.of(in, structure))
+                        .orElseGet(() -> ApplicationNews.ofMissing(name))));
         return new Reading(
                 in.fleet(),
                 revision,
                 Minutes.instant(in.minute()),
                 Situation.of(in, problems.current(in)),
                 DeadlineTopics.Basis.of(in),
-                tables.all().stream().collect(Collectors.toMap(target -> target, tables::memory)));
+                targets.stream().collect(Collectors.toMap(target -> target, tables::memory)),
+                news);
     }
 }
