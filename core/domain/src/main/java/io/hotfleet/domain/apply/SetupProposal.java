@@ -139,7 +139,7 @@ public record SetupProposal(
         }
     }
 
-    /// The doubtful rows that [TableChoices#PLAIN_2022] would settle.
+    /// The doubtful rows that [io.hotfleet.domain.fleet.TableSubject#PLAIN_2022] would settle.
     public List<String> withoutEdition() {
         return omissions.stream()
                 .filter(Omission::lacksEdition)

@@ -40,13 +40,9 @@ public record TableChoices(
     public static final String SHEET = "sheet=";
     /// A cell that exempts its row, after its heading, as in `cell=Status: Decommissioned`.
     public static final String CELL = "cell=";
-    public static final String PLAIN_2022 = "product=windows-server-2022";
-
-    public static final String SUGGESTED_PRODUCTS = "product=suggested";
-
     public static final String MACHINE = "machine=";
-    public static final Pattern ENTRY = Pattern.compile("auto|" + PLAIN_2022 + "|" + SUGGESTED_PRODUCTS
-            + "|(group|sheet|cell|machine|export|table)=\\P{Cc}{0,255}");
+    public static final Pattern ENTRY = Pattern.compile(
+            "auto|product=(windows-server-2022|suggested)|(group|sheet|cell|machine|export|table)=\\P{Cc}{0,255}");
     public static final String ENTRY_ACCEPTED = "group=NAME, sheet=NAME, cell=TEXT, machine=NAME or auto";
     public static final Pattern MAPPING = Pattern.compile("(?s)[^=]{1,100}=.{0,1000}");
     public static final TableChoices NONE = new TableChoices(List.of(), List.of(), List.of(), List.of());

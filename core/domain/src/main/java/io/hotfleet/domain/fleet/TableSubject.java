@@ -18,11 +18,11 @@ public record TableSubject(Kind kind, String name) implements Comparable<TableSu
     public static final TableSubject SUGGESTED_PRODUCTS = Kind.PRODUCT.of("suggested");
 
     public enum Kind {
-        AUTO("auto"),
-        GROUP("group="),
-        SHEET("sheet="),
-        CELL("cell="),
-        MACHINE("machine="),
+        AUTO(TableChoices.AUTO),
+        GROUP(TableChoices.GROUP),
+        SHEET(TableChoices.SHEET),
+        CELL(TableChoices.CELL),
+        MACHINE(TableChoices.MACHINE),
         PRODUCT("product="),
         /// A heading that is mapped as a window, ring or cluster of a tool's export. A reading adds it. Without it, a
         /// remembered mapping is that of a plain table, on whose machines and names the fleet depends.

@@ -163,14 +163,6 @@ public final class InventoryFile {
                 .toList();
     }
 
-    /// The same for its failover clusters alone.
-    public List<Set<String>> clusterNodes() {
-        return Stream.concat(
-                        nodesByCluster().values().stream(),
-                        columns.clusters.keySet().stream().map(columns.groups::get))
-                .toList();
-    }
-
     public Map<String, Set<String>> nodesByCluster() {
         return machines.stream()
                 .filter(machine -> machine.cluster() != null)

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.propose;
 
+import io.hotfleet.domain.Names;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
@@ -33,8 +34,7 @@ final class FinerGroups {
 
     static Optional<ColumnQuestion> question(
             List<SurveyedTable> tables, List<Found> environments, List<Found> columns) {
-        Optional<Found> coarsest = environments.stream()
-                .min(Comparator.comparingInt(column -> column.values().size()));
+        Optional<Found> coarsest = environments.stream().min(Comparator.comparingLong(FinerGroups::distinct));
         return coarsest.flatMap(environment -> columns.stream()
                 .filter(column -> mayHaveGroups(column, environment))
                 .filter(column -> tables.stream().anyMatch(table -> divides(table, column, environment)))
@@ -44,16 +44,29 @@ final class FinerGroups {
 
     private static boolean mayHaveGroups(Found column, Found environment) {
         int rows = column.rows(cell -> true);
-        int distinct = column.values().size();
-        boolean repeats = distinct < rows && distinct < SurveyedTable.VALUES_MAX;
+        long distinct = distinct(column);
+        boolean repeats = distinct < rows && column.values().size() < SurveyedTable.VALUES_MAX;
         boolean numbered = column.rows(cell -> OrderCells.number(cell) >= 0) * 2 > rows;
         return column.meaning().isEmpty()
                 && column.mayGroupServers()
-                && distinct > environment.values().size()
+                && distinct > distinct(environment)
                 && rows * 2 > environment.rows(cell -> true)
                 && repeats
                 && numbered
                 && column.rows(cell -> !Character.isLetter(cell.charAt(0)) || SystemCells.namesSystem(cell)) * 2 < rows;
+    }
+
+    private static long distinct(Found column) {
+        return column.values().keySet().stream()
+                .map(FinerGroups::spelling)
+                .distinct()
+                .count();
+    }
+
+    /// Equal for the ways in which people type one word, so that "PROD." is no further environment beside "Prod".
+    private static String spelling(String cell) {
+        String key = Names.key(cell);
+        return key.endsWith(".") ? key.substring(0, key.length() - 1) : key;
     }
 
     private static boolean namesStages(Found column) {
@@ -71,8 +84,8 @@ final class FinerGroups {
         for (SurveyedTable.Row row : table.firstRows()) {
             if (!row.line().cell(group).isEmpty()
                     && !row.line().cell(environment).isEmpty()) {
-                rows.computeIfAbsent(row.line().cell(group), unused -> new HashMap<>())
-                        .merge(row.line().cell(environment), 1, Integer::sum);
+                rows.computeIfAbsent(Names.key(row.line().cell(group)), unused -> new HashMap<>())
+                        .merge(spelling(row.line().cell(environment)), 1, Integer::sum);
             }
         }
         int all = 0;

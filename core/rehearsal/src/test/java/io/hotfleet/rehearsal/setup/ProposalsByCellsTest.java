@@ -95,6 +95,16 @@ class ProposalsByCellsTest {
         assertThat(guess(proposal, "Grupo").no()).contains("ring=Ambiente");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"PRODUCCION", "Produccion.", "Ｐｒｏｄｕｃｃｉｏｎ"})
+    void anotherSpellingOfAnEnvironmentDoesNotHideTheGroups(String spelling) {
+        SetupProposal proposal = accepted(GROUPS_BESIDE_ENVIRONMENTS.replaceFirst("Produccion,", spelling + ","));
+
+        assertThat(column(proposal, "Ambiente").examples()).contains(spelling);
+        assertThat(proposal.groups())
+                .isEqualTo(accepted(GROUPS_BESIDE_ENVIRONMENTS).groups());
+    }
+
     @Test
     void groupsInUnknownWordsAreTheOtherAnswer() {
         String table = GROUPS_BESIDE_ENVIRONMENTS
