@@ -17,7 +17,6 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutEvent;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
-import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
@@ -155,7 +154,7 @@ class RequestService {
         Optional<Member> restarting = in.topology().find(part.machine()).filter(member -> part.steps().stream()
                 .anyMatch(RequestStep::restart));
         List<String> interrupted = restarting
-                .map(member -> interruptedBy(member, in.topology()))
+                .map(member -> in.topology().interruptedBy(member.number()))
                 .filter(names -> !names.isEmpty())
                 .orElse(null);
         List<String> guests = restarting
@@ -173,12 +172,5 @@ class RequestService {
                 patchGroup,
                 guests,
                 interrupted);
-    }
-
-    private static List<String> interruptedBy(Member restarting, Topology topology) {
-        return topology.dependencies().needs().interruptedBy(restarting.number()).stream()
-                .map(one -> topology.machine(one.server().machine()).name())
-                .distinct()
-                .toList();
     }
 }

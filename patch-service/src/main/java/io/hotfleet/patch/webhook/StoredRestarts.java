@@ -66,12 +66,7 @@ record StoredRestarts(LiveFleets fleets, ObjectMapper json) {
                                         .name())
                                 .sorted()
                                 .toList(),
-                        topology.dependencies().needs().interruptedBy(member.number()).stream()
-                                .map(one ->
-                                        topology.machine(one.server().machine()).name())
-                                .distinct()
-                                .sorted()
-                                .toList()))
+                        topology.interruptedBy(member.number())))
                 .orElseGet(() -> new Restart(until, List.of(), List.of()));
     }
 }

@@ -171,11 +171,16 @@ public record Reconnections(RestartRules rules) {
         return !hasOtherTool && rules.availability().awayWithOwnHost(unit, node.machine()) == null;
     }
 
-    /// A node's restart would keep the other nodes waiting, and one that was given back may be given back again.
-    private static boolean restartsInstead(Decision usual, UnitSnapshot unit, Node node) {
+    /// A node's restart would keep the other nodes waiting, one with steps does not begin at once, and one that was
+    /// given back may be given back again.
+    private boolean restartsInstead(Decision usual, UnitSnapshot unit, Node node) {
         return usual instanceof Act act
                 && act.command().restart()
                 && !unit.unit().cluster()
+                && rules.fleet()
+                        .policy()
+                        .stepsFor(unit.unit().member(node.machine()).roles())
+                        .isEmpty()
                 && node.marks().deferredAt() == Minutes.NEVER
                 && !node.marks().has(Mark.Kind.UNANSWERED);
     }

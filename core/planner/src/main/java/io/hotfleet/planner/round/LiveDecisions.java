@@ -1,6 +1,5 @@
 package io.hotfleet.planner.round;
 
-import io.hotfleet.planner.cluster.Needs;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.InterruptionText;
@@ -9,6 +8,7 @@ import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.HostedMachines;
+import io.hotfleet.planner.cluster.Needs;
 import io.hotfleet.planner.decision.UnitDecider;
 import io.hotfleet.planner.decision.WaitReasons;
 import io.hotfleet.planner.decision.WindowCache;
@@ -396,11 +396,12 @@ final class LiveDecisions {
     private List<UnitSnapshot> inHand() {
         List<UnitSnapshot> sorted = units.snapshots();
         sorted.sort(units.decisionOrder());
-Needs needs = in.topology().dependencies().needs();
-if (needs.hasInterruptions()) {
-// A higher tier then sees the lower one's command, and is spared a second decision a minute later.
-sorted.sort(Comparator.comparingInt(unit -> needs.tier(unit.nodes().getFirst().machine())));
-}
+        Needs needs = in.topology().dependencies().needs();
+        if (needs.hasInterruptions()) {
+            // A higher tier then sees the lower one's command, and is spared a second decision a minute later.
+            sorted.sort(Comparator.comparingInt(
+                    unit -> needs.tier(unit.nodes().getFirst().machine())));
+        }
         if (!in.topology().claims().isEmpty()) {
             // Declared nodes need not wait for a claimant, so it has to see their commands.
             sorted.sort(Comparator.comparing(unit -> !claimedNodes(unit).isEmpty()));

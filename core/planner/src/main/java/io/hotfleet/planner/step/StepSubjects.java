@@ -40,7 +40,7 @@ record StepSubjects(FleetTransaction in) {
         Unit unit = topology.unitOf(member.number());
         String claimed = machine.claim().dismissed() ? null : machine.claim().cluster();
         List<String> guests = restart ? topology.guestsOf(member.number()) : List.of();
-        List<String> interrupted = restart ? interruptedBy(topology, member) : List.of();
+        List<String> interrupted = restart ? topology.interruptedBy(member.number()) : List.of();
         List<String> applications = Stream.of(List.of(member.name()), guests, interrupted)
                 .flatMap(List::stream)
                 .flatMap(name -> Stream.ofNullable(topology.applications().applicationOf(name)))
@@ -56,13 +56,5 @@ record StepSubjects(FleetTransaction in) {
                 guests,
                 interrupted,
                 restart ? applications : List.of());
-    }
-
-    private static List<String> interruptedBy(Topology topology, Member member) {
-        return topology.dependencies().needs().interruptedBy(member.number()).stream()
-                .map(one -> topology.machine(one.server().machine()).name())
-                .distinct()
-                .sorted()
-                .toList();
     }
 }

@@ -488,6 +488,14 @@ public final class Topology {
                 .toList();
     }
 
+    /// The names of the servers that this one's restart interrupts, in order.
+    public List<String> interruptedBy(int machine) {
+        return dependencies.needs().interruptedBy(machine).stream()
+                .map(one -> machines.names().of(one.server().machine()))
+                .sorted()
+                .toList();
+    }
+
     /// In order of name.
     public List<String> products() {
         return products;

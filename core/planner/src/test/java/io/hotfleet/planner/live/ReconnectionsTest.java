@@ -138,6 +138,19 @@ class ReconnectionsTest extends ApplicationStory {
     }
 
     @Test
+    void scriptDoesNotWaitForTheStepsOfTheOwnRestart() {
+        inJanuary();
+        create("'steps': [{'name': 'backup', 'roles': ['app']}]");
+        servers("db", 1);
+        roles = List.of("app");
+        addTiers();
+        withScripts("app-1");
+        complete("db-1");
+
+        assertThat(open()).containsExactly(APP);
+    }
+
+    @Test
     void scriptRunsIfTheOwnRestartIsGivenBack() {
         inJanuary();
         create();
