@@ -1,7 +1,6 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.inventory.document.PlainText;
-import io.hotfleet.inventory.mapping.Notation;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,8 +28,13 @@ public final class IdentityCells {
 
     private static final int CELL_CHARS_MAX = 200;
 
-    /// @param kind [Notation#HOSTS], [Notation#ADDRESSES] or [Notation#DOTTED_NAMES]
-    public record Column(String heading, Notation kind) {}
+    public enum Content {
+        HOSTS,
+        DOTTED_NAMES,
+        ADDRESSES
+    }
+
+    public record Column(String heading, Content kind) {}
 
     record Difference(String heading, String first, String second) {}
 
@@ -66,7 +70,7 @@ public final class IdentityCells {
 
     /// Whether each row is a virtual machine, and not one of several records that a tool has of a server.
     boolean hasHosts() {
-        return columns.stream().anyMatch(column -> column.kind() == Notation.HOSTS);
+        return columns.stream().anyMatch(column -> column.kind() == Content.HOSTS);
     }
 
     /// An empty cell is no difference, so the first row takes over the cells that only the second one has.
@@ -95,8 +99,8 @@ public final class IdentityCells {
         for (int i = 0; first != null && second != null && i < columns.size(); i++) {
             int same = earlier.columns.indexOf(columns.get(i));
             if (same >= 0
-                    && columns.get(i).kind() == Notation.ADDRESSES
-                    && differ(Notation.ADDRESSES, first[same], second[i])) {
+                    && columns.get(i).kind() == Content.ADDRESSES
+                    && differ(Content.ADDRESSES, first[same], second[i])) {
                 return Optional.of(difference(i, first[same], second[i]));
             }
         }
@@ -107,14 +111,14 @@ public final class IdentityCells {
         return new Difference(columns.get(column).heading(), shortened(first), shortened(second));
     }
 
-    private static boolean differ(Notation kind, String one, String other) {
-        if (kind == Notation.ADDRESSES) {
+    private static boolean differ(Content kind, String one, String other) {
+        if (kind == Content.ADDRESSES) {
             Set<String> first = addresses(one);
             Set<String> second = addresses(other);
             return !first.isEmpty() && !second.isEmpty() && Collections.disjoint(first, second);
         }
         boolean bothStated =
-                kind == Notation.HOSTS ? !one.isEmpty() && !other.isEmpty() : isDottedName(one) && isDottedName(other);
+                kind == Content.HOSTS ? !one.isEmpty() && !other.isEmpty() : isDottedName(one) && isDottedName(other);
         return bothStated && !HostName.mayBeOne(one, other);
     }
 
@@ -143,7 +147,7 @@ public final class IdentityCells {
                 String cell = NameIndex.lower(cells[i]);
                 boolean isOwnName = isDottedName(cell) && HostName.mayBeOne(cell, row.name());
                 String domain = isOwnName ? cell.substring(cell.indexOf('.') + 1) : cell;
-                if (columns.get(i).kind() == Notation.DOTTED_NAMES && (isOwnName || mayBeDomain(domain))) {
+                if (columns.get(i).kind() == Content.DOTTED_NAMES && (isOwnName || mayBeDomain(domain))) {
                     domains.computeIfAbsent(columns.get(i).heading(), unused -> new TreeSet<>())
                             .add(domain);
                 }

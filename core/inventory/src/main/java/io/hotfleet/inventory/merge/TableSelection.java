@@ -36,12 +36,10 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// The edits of one reading that concern rows and values: which sheets, patch groups and machines are left out,
-/// and what
-/// cells mean.
+/// and what cells mean.
 ///
 /// The edits of a command or request are added to those that the fleet file states, or else to those that the
-/// live fleet
-/// remembers. A later edit replaces an earlier one about the same subject.
+/// live fleet remembers. A later edit replaces an earlier one about the same subject.
 @NullMarked
 public final class TableSelection {
     private static final Pattern RETIRED_SHEET = Pattern.compile(

@@ -13,7 +13,6 @@ import java.util.Map;
 
 /// Passes on the cells that may tell two rows with one name apart.
 final class IdentityColumns {
-    private static final List<Notation> KINDS = List.of(Notation.HOSTS, Notation.DOTTED_NAMES, Notation.ADDRESSES);
 
     private final Mapping mapping;
     private final IdentityCells found;
@@ -28,9 +27,9 @@ final class IdentityColumns {
         this.mapping = mapping;
         this.found = found;
         this.power = mapping.index(Detail.GUEST_POWER);
-        for (Notation kind : KINDS) {
+        for (IdentityCells.Content kind : IdentityCells.Content.values()) {
             for (int index = 0; index < mapping.width(); index++) {
-                if (mapping.is(index, kind)) {
+                if (mapping.is(index, notation(kind))) {
                     indexes.add(index);
                     found.column(new IdentityCells.Column(DistinctCells.shortened(mapping.heading(index)), kind));
                 }
@@ -55,5 +54,13 @@ final class IdentityColumns {
 
     private static String host(String cell) {
         return PlacementColumn.namesHost(cell) ? PlacementColumn.host(cell) : "";
+    }
+
+    private static Notation notation(IdentityCells.Content kind) {
+        return switch (kind) {
+            case HOSTS -> Notation.HOSTS;
+            case DOTTED_NAMES -> Notation.DOTTED_NAMES;
+            case ADDRESSES -> Notation.ADDRESSES;
+        };
     }
 }
