@@ -44,7 +44,7 @@ public final class ServerStatuses {
                     Set<Integer> unseen = Problems.neverSeen(context, facts);
                     for (UnitReader.Facts unit : facts) {
                         for (Member member : unit.snapshot().unit().members()) {
-                            found.put(member.number(), judge.of(unit, member, !unseen.contains(member.number())));
+                            found.put(member.number(), judge.of(unit, member, unseen));
                         }
                     }
                 });

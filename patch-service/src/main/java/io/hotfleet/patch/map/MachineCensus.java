@@ -134,7 +134,7 @@ final class MachineCensus {
                         .hold(unit.snapshot().unit(), member, context.policy())
                         .isPresent();
                 MachineState activity = judge.of(unit, member, seen);
-                ServerStatus status = servers.of(unit, member, seen);
+                ServerStatus status = servers.of(unit, member, unseen);
                 // Only tiles show a reason, and a large fleet would keep one for every machine.
                 boolean hasTile = complete || activity.isTrouble();
                 states[member.number()] = new Judged(activity, hasTile ? status : status.withoutReason(), onHold);

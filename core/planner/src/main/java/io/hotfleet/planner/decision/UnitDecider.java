@@ -197,6 +197,13 @@ public final class UnitDecider {
         return timing.overrunOfCommand(unit, commandedWork(unit, minute), minute);
     }
 
+    /// Why this node may not restart for its Windows update, whatever else it waits for and the other nodes can do.
+    public Optional<Obstacle> refusalOfRestart(UnitSnapshot unit, Member member, long minute) {
+        Work work = work(unit, unit.indexOf(member.number()), minute, Pass.WINDOWS);
+        return Optional.ofNullable(
+                work != null && work.restart() ? rules.refusalBeyondTurn(unit, member, minute) : null);
+    }
+
     /// The work of the unit's open command, as it is derived now; null if the machine has other work or none.
     @Nullable
     Work commandedWork(UnitSnapshot unit, long minute) {

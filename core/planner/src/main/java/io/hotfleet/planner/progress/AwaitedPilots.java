@@ -1,10 +1,13 @@
 package io.hotfleet.planner.progress;
 
 import io.hotfleet.domain.fleet.ServerStatus.StatusCause;
+import io.hotfleet.domain.message.StatusText;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutState;
+import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,18 +22,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Follows a wait for pilots to the decision that those pilots await, such as that on a hotpatch which the catalogue
-/// lacks. A pilot with any other trouble gets a stand-in, or holds its rollout.
+/// lacks, or on an update that has harmed them. A pilot with any other trouble gets a stand-in, or holds its rollout.
 @NullMarked
 final class AwaitedPilots {
     /// Of the pilots for one trait.
     private static final int LOOKED_AT_MAX = 50;
 
     private final UnitReader reader;
+    private final List<Rollout> all;
     private final BiFunction<UnitReader.Facts, Member, Optional<FirstCause>> causeOfPilot;
     private final Map<List<String>, Optional<FirstCause>> byRolloutAndTrait = new HashMap<>();
 
-    AwaitedPilots(UnitReader reader, BiFunction<UnitReader.Facts, Member, Optional<FirstCause>> causeOfPilot) {
+    AwaitedPilots(
+            UnitReader reader,
+            List<Rollout> all,
+            BiFunction<UnitReader.Facts, Member, Optional<FirstCause>> causeOfPilot) {
         this.reader = reader;
+        this.all = all;
         this.causeOfPilot = causeOfPilot;
     }
 
@@ -88,19 +96,41 @@ final class AwaitedPilots {
                 .toList();
     }
 
-    /// Empty unless each of them awaits a decision.
+    /// Empty unless each of them awaits a decision. If one has stayed down after an update, any trouble of the others
+    // counts.
     private Optional<FirstCause> ofAll(List<Member> pilots) {
-        Optional<FirstCause> first = Optional.empty();
-        for (Member pilot : pilots.subList(0, Math.min(pilots.size(), LOOKED_AT_MAX))) {
-            int unit = reader.in().topology().unitNumberOf(pilot.number());
-            Optional<FirstCause> cause = causeOfPilot
-                    .apply(reader.read(IntStream.of(unit)).getFirst(), pilot)
-                    .filter(found -> found.kind() == StatusCause.DECISION);
+        List<Member> lookedAt = pilots.subList(0, Math.min(pilots.size(), LOOKED_AT_MAX));
+        Optional<FirstCause> harm =
+                lookedAt.stream().flatMap(pilot -> harm(pilot).stream()).findFirst();
+        Optional<FirstCause> first = harm;
+        for (Member pilot : lookedAt) {
+            Optional<FirstCause> cause = harm(pilot).or(() -> causeOfPilot
+                    .apply(unitOf(pilot), pilot)
+                    .filter(found -> harm.isPresent() || found.kind() == StatusCause.DECISION));
             if (cause.isEmpty()) {
                 return Optional.empty();
             }
             first = first.or(() -> cause.map(found -> found.ofPilot(pilot.name())));
         }
         return first;
+    }
+
+    /// The decision on a rollout that is held for its health, if this pilot of its product is down.
+    private Optional<FirstCause> harm(Member pilot) {
+        return all.stream()
+                .filter(rollout -> rollout.state() instanceof RolloutState.Held)
+                .filter(rollout ->
+                        rollout.waiting() != null && rollout.waiting().code() == WaitCode.UNHEALTHY)
+                .filter(rollout -> rollout.key().product().equals(pilot.product()))
+                .map(rollout -> rollout.key().id().value())
+                .findFirst()
+                .filter(unused -> !unitOf(pilot).snapshot().node(pilot.number()).online())
+                .flatMap(id -> FirstCause.decision(StatusText.AWAITS_DECISION.of(id), id))
+                .map(decision -> decision.ofPilot(pilot.name()));
+    }
+
+    private UnitReader.Facts unitOf(Member pilot) {
+        return reader.read(IntStream.of(reader.in().topology().unitNumberOf(pilot.number())))
+                .getFirst();
     }
 }

@@ -13,6 +13,7 @@ import io.hotfleet.planner.decision.UnitDecider;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.restart.FleetHold;
+import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -66,8 +68,9 @@ final class FirstCauses {
         this.exposures = exposures;
         this.all = all;
         this.withOpenRings = WithoutRings.selector(reader.in().selector(reader.gates()), false);
-        this.pilots = new AwaitedPilots(
-                reader, (unit, pilot) -> exposures.find(unit, pilot).flatMap(exposure -> of(unit, pilot, exposure)));
+        this.pilots = new AwaitedPilots(reader, all, (unit, pilot) -> exposures
+                .find(unit, pilot)
+                .flatMap(exposure -> of(unit, pilot, exposure)));
         all.forEach(rollout -> rollouts.put(id(rollout), rollout));
     }
 
@@ -230,6 +233,19 @@ final class FirstCauses {
             held = Optional.of(new Obstacle(hold.code(), hold.message()));
         }
         return held.flatMap(found -> lasting(found.code(), found.message(), StatusCause.NOT_READY));
+    }
+
+    /// A node that has never reported blocks the restarts of its peers. The engine finds that only once their ring is
+    /// open and no other node has work.
+    Optional<FirstCause> unseenPeer(UnitReader.Facts unit, Member member, Set<Integer> neverSeen) {
+        if (unit.snapshot().unit().members().stream().map(Member::number).noneMatch(neverSeen::contains)) {
+            return Optional.empty();
+        }
+        RestartRules rules = RestartRules.alone(reader.plan().definition(), unit.restraints(), neverSeen);
+        return new UnitDecider(withOpenRings, rules)
+                .refusalOfRestart(unit.snapshot(), member, reader.minute())
+                .filter(refusal -> refusal.code() == WaitCode.NEVER_SEEN)
+                .flatMap(refusal -> FirstCause.of(StatusCause.NOT_READY, refusal.message()));
     }
 
     /// Empty for a wait that the rollout itself ends.

@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -76,12 +77,12 @@ public final class ServerStates {
                         .toList());
     }
 
-    /// @param seen whether the machine has ever sent a report or a heartbeat
-    public ServerStatus of(UnitReader.Facts unit, Member member, boolean seen) {
+    /// @param neverSeen includes the unit's machines that have sent neither a report nor a heartbeat
+    public ServerStatus of(UnitReader.Facts unit, Member member, Set<Integer> neverSeen) {
         Node node = unit.snapshot().node(member.number());
         String inEffect = node.doubtsHotpatch(reader.plan(), member.product()) ? null : node.kb();
         Exposure exposure = exposures.find(unit, member).orElse(null);
-        StatusCause activity = activity(unit, member, seen);
+        StatusCause activity = activity(unit, member, !neverSeen.contains(member.number()));
 
         ServerStatus status =
                 switch (protection.of(member, inEffect)) {
@@ -92,7 +93,8 @@ public final class ServerStates {
                                 .orElseGet(() -> ServerStatus.of(
                                         ServerState.NO_UPDATE, activity, ExposureText.WHY_NOT_IMPORTED.of()));
                     case WAITING, FAILED ->
-                        failed(exposure, activity).orElseGet(() -> withoutUpdate(unit, member, exposure, activity));
+                        failed(exposure, activity)
+                                .orElseGet(() -> withoutUpdate(unit, member, exposure, activity, neverSeen));
                 };
         return status.withHarm(harm(unit, member));
     }
@@ -148,7 +150,11 @@ public final class ServerStates {
     }
 
     private ServerStatus withoutUpdate(
-            UnitReader.Facts unit, Member member, @Nullable Exposure exposure, @Nullable StatusCause activity) {
+            UnitReader.Facts unit,
+            Member member,
+            @Nullable Exposure exposure,
+            @Nullable StatusCause activity,
+            Set<Integer> neverSeen) {
         if (isWork(activity) && isInstalling(unit, member)) {
             return ServerStatus.of(ServerState.INSTALLING, activity == StatusCause.RESTARTING ? activity : null, null);
         }
@@ -162,7 +168,9 @@ public final class ServerStates {
             return ServerStatus.of(ServerState.WAITING, StatusCause.LATER_UPDATE, reader.whyWithheld(unit, member));
         }
 
-        FirstCause cause = causes.of(unit, member, exposure).orElse(null);
+        FirstCause cause = causes.of(unit, member, exposure)
+                .or(() -> causes.unseenPeer(unit, member, neverSeen))
+                .orElse(null);
         if (activity == StatusCause.OFFLINE && (cause == null || cause.kind() == StatusCause.NOT_READY)) {
             return ServerStatus.of(ServerState.WAITING, activity, WaitText.MACHINE_DOWN.of(member.name()));
         }

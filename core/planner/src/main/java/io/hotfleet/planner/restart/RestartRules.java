@@ -43,6 +43,10 @@ public record RestartRules(
         return alone(fleet, restraints, 0);
     }
 
+    public static RestartRules alone(FleetDefinition fleet, Restraints restraints, Set<Integer> neverSeen) {
+        return new RestartRules(fleet, restraints, RelatedMachines.none(), Set.of(), neverSeen, 0);
+    }
+
     public static RestartRules alone(FleetDefinition fleet, Restraints restraints, long graceMinutes) {
         return new RestartRules(fleet, restraints, RelatedMachines.none(), Set.of(), Set.of(), graceMinutes);
     }

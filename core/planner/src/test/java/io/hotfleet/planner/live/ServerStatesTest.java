@@ -191,6 +191,34 @@ class ServerStatesTest extends FleetStory {
         assertThat(states()).containsOnly("PROTECTED");
     }
 
+    @Test
+    void productWithoutAPilotWaitsForTheDecisionOnAPilotThatHasStayedDown() {
+        createRings(AUTO);
+        older("late-old", null);
+        work();
+        switchOff("test-1");
+        settle(Duration.ofHours(3));
+
+        assertThat(status(FEBRUARY)).startsWith("HELD");
+        assertThat(of("late-old").state()).isEqualTo("WAITING");
+        assertThat(of("late-old").rollout()).isEqualTo(FEBRUARY);
+        settle(Duration.ofDays(3));
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatCannotRestartIsWaitingWhileItsPeerCanStillBeHotpatched() {
+        createRings();
+        silent.add("sql-3");
+        cluster("sql", 3);
+        notEligible("sql-2");
+        settle();
+
+        assertThat(of("sql-1").state()).isEqualTo("PLANNED");
+        assertThat(of("sql-2").state()).isEqualTo("WAITING");
+        assertThat(reason("sql-2")).startsWith("sql-3 has never sent a heartbeat");
+    }
+
     private List<String> states() {
         return fleet.context()
                 .topology()
@@ -228,7 +256,8 @@ class ServerStatesTest extends FleetStory {
         UnitReader.Facts unit = reader.read(
                         IntStream.of(fleet.context().topology().unitNumberOf(member.number())))
                 .getFirst();
-        return new ServerStates(reader, fleet.rollouts(), ServerStatesTest::inFebruary).of(unit, member, true);
+        return new ServerStates(reader, fleet.rollouts(), ServerStatesTest::inFebruary)
+                .of(unit, member, Problems.neverSeen(fleet.context(), List.of(unit)));
     }
 
     /// The monthly report's rule is in another module. patch-service's `MapTest` has both together.

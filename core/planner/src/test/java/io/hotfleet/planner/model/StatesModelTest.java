@@ -124,7 +124,7 @@ class StatesModelTest {
         reader.forEach(unit -> {
             Set<Integer> unseen = Problems.neverSeen(in, List.of(unit));
             for (Member member : unit.snapshot().unit().members()) {
-                states.put(member.name(), judge.of(unit, member, !unseen.contains(member.number())));
+                states.put(member.name(), judge.of(unit, member, unseen));
             }
         });
         states.values().removeIf(status -> !status.is(ServerState.PLANNED));
