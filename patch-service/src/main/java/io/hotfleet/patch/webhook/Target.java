@@ -96,6 +96,9 @@ record Target(
     @Override
     public void check(Faults faults) {
         checkAddress(faults, "/url", url);
+        if (report != null && !isLink(report)) {
+            faults.add("/report", "must be an http or https URL without user");
+        }
         checkCredentials(faults);
         if (kind == ReceiverKind.JIRA && !fields.containsKey(Jira.PROJECT)) {
             faults.add("/fields/project", "is required for Jira: the key of the project, such as OPS");
@@ -181,10 +184,16 @@ record Target(
     }
 
     private static boolean isPlain(String url) {
+        return url.matches("[^@?#]+") && isLink(url);
+    }
+
+    private static boolean isLink(String url) {
         try {
-            return url.matches("https?://[^@?#]+")
-                    && new URI(url).getHost() != null
-                    && new URI(url).getPort() <= PORT_MAX;
+            URI link = new URI(url);
+            return url.matches("https?://.+")
+                    && link.getHost() != null
+                    && link.getUserInfo() == null
+                    && link.getPort() <= PORT_MAX;
         } catch (URISyntaxException e) {
             return false;
         }

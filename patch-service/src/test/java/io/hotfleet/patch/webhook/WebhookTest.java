@@ -116,6 +116,9 @@ class WebhookTest extends DeliveryTest {
                     /oauth/clientSecretFile  | 'kind': 'servicenow', 'oauth': {'tokenUrl': 'http://localhost/t', 'clientId': 'c', 'clientSecretFile': '../webhook-secrets/s'}
                     /oauth/clientSecretFile  | 'kind': 'servicenow', 'oauth': {'tokenUrl': 'http://localhost/t', 'clientId': 'c', 'clientSecretFile': 'absent'}
                     /fields/assignment_group | 'kind': 'servicenow', 'submit': true
+                    /report                  | 'kind': 'cloudevents', 'report': 'ftp://localhost/report'
+                    /report                  | 'kind': 'cloudevents', 'report': 'javascript:void(0)'
+                    /report                  | 'kind': 'cloudevents', 'report': 'https://me:secret@localhost/report'
                     /submit                  | 'kind': 'cloudevents', 'submit': true
                     /transitions             | 'kind': 'jira', 'fields': {'project': 'P'}, 'transitions': []
                     /transitions             | 'kind': 'jira', 'fields': {'project': 'P', 'transition': 'A'}, 'transitions': ['B']
