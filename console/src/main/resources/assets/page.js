@@ -2,6 +2,8 @@
 // and changes without a reload.
 const ANSWER_MS_MAX = 130_000;
 const PART_PAUSE_FACTOR = 10;
+const FIRST_RETRY_MS = 3000;
+const TOO_MANY_REQUESTS = 429;
 const resting = new WeakSet();
 const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const defaultZone = document.documentElement.dataset.zone || browserZone;
@@ -93,6 +95,28 @@ export async function load(address, options = {}) {
   return { answer, page: enhance(new DOMParser().parseFromString(await answer.text(), 'text/html')) };
 }
 
+// Repeats an attempt until it reports that it has finished. The pauses double, and none is shorter than the attempt.
+export async function untilFinished(attempt) {
+  for (let pause = FIRST_RETRY_MS; ; pause *= 2) {
+    const start = performance.now();
+    if (await attempt()) {
+      return;
+    }
+    await new Promise(resume => setTimeout(resume, Math.max(pause, performance.now() - start)));
+  }
+}
+
+// Loads a result that a busy service may fail to compute. A response marks a missing one with data-unfinished.
+export async function loadResult(address) {
+  const { answer, page } = await load(address).catch(() => ({}));
+  if (answer?.ok) {
+    return { page, finished: !page.querySelector('[data-unfinished]') };
+  }
+  const finished = answer?.status < 500 && answer.status !== TOO_MANY_REQUESTS;
+  const notice = document.getElementById('result-missing').content.children[finished ? 0 : 1].cloneNode(true);
+  return { notice, finished };
+}
+
 // A part can also fill slots elsewhere on the page, such as a column of a table.
 function fillSlots(page) {
   const contents = new Map([...page.querySelectorAll('[data-fills]')].map(content => [content.dataset.fills, content]));
@@ -102,20 +126,26 @@ function fillSlots(page) {
     .forEach(slot => slot.replaceChildren(...contents.get(slot.dataset.slot).childNodes));
 }
 
-// A part that takes the services long is loaded once it is visible, and again only if its address changes. It then
-// rests, because that address can change with every refresh.
+async function loadPart(part) {
+  const start = performance.now();
+  resting.add(part);
+  const { page, notice, finished } = await loadResult(part.dataset.part);
+  if (page) {
+    fillSlots(page);
+  }
+  part.replaceChildren(...page?.body.childNodes ?? [notice]);
+  setTimeout(() => resting.delete(part), PART_PAUSE_FACTOR * (performance.now() - start));
+  return finished;
+}
+
+// A part that takes the services long is loaded once it is visible, and again only if its address changes or its
+// result is missing. It then rests, because that address can change with every refresh.
 function loadParts() {
   const due = document.querySelectorAll('[data-part]:not([data-loaded], details:not([open]) *)');
-  [...due].filter(part => !resting.has(part)).forEach(async part => {
-    const start = performance.now();
+  [...due].filter(part => !resting.has(part)).forEach(part => {
+    const address = part.dataset.part;
     part.dataset.loaded = '';
-    resting.add(part);
-    const { answer, page } = await load(part.dataset.part).catch(() => ({}));
-    if (answer?.ok) {
-      fillSlots(page);
-      part.replaceChildren(...page.body.childNodes);
-    }
-    setTimeout(() => resting.delete(part), PART_PAUSE_FACTOR * (performance.now() - start));
+    untilFinished(() => !part.isConnected || part.dataset.part !== address || loadPart(part));
   });
 }
 

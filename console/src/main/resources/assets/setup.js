@@ -1,5 +1,5 @@
 // Sends each step of the set-up with the chosen files, and shows the next one. A refused step stays as it is.
-import { load } from './page.js';
+import { load, untilFinished } from './page.js';
 import { markRefused } from './mistakes.js';
 import { showOpenings } from './chores.js';
 import { isInDialog, savePlace, tableAnswers } from './table.js';
@@ -26,6 +26,8 @@ function answers() {
   return body;
 }
 
+const isUnchanged = fields => JSON.stringify(fields) === JSON.stringify([...answers()]);
+
 async function post(address, fields) {
   const body = new FormData();
   fields.forEach(field => body.append(...field));
@@ -45,6 +47,26 @@ function show(step, fields, restorePlace) {
   showOpenings();
   lastStep = { address: `/setup/${step.dataset.step}`, fields };
   document.dispatchEvent(new Event('step'));
+  if (byId('unchecked')) {
+    checkLater(step);
+  }
+}
+
+// Requests a preview again whose plans were omitted. It is replaced only by a complete one for the same answers.
+function checkLater(step) {
+  let attempts = 0;
+  untilFinished(async () => {
+    if (!step.isConnected || attempts++ === 0 || form.ariaBusy) {
+      return !step.isConnected;
+    }
+    const fields = [...answers()];
+    const { page } = await post('/setup/preview', fields);
+    const isComplete = page?.querySelector('[data-step=preview]:not(:has(#unchecked))');
+    if (isComplete && step.isConnected && !form.ariaBusy && isUnchanged(fields)) {
+      show(page.getElementById('step'), fields, savePlace());
+    }
+    return !step.isConnected;
+  });
 }
 
 function refuse(reason) {
@@ -86,7 +108,7 @@ async function readAgain() {
   if (mine !== newest || isInDialog()) {
     return;
   }
-  if (JSON.stringify(fields) !== JSON.stringify([...answers()])) {
+  if (!isUnchanged(fields)) {
     readSoon();
     return;
   }

@@ -1,9 +1,7 @@
 package io.hotfleet.console.administration;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.rest.AuditEntry;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -19,9 +17,6 @@ public record AuditLine(String service, AuditEntry entry, List<Change> differenc
     /// Parts of a route that stand where others have an id.
     private static final Set<String> NO_IDS = Set.of("accept", "dismissals");
 
-    /// A stored value that the request has changed. Either side is empty if it had none.
-    public record Value(String name, String before, String after) {}
-
     /// The method and the fixed parts of the route, such as `PUT.holds`, which have a text `operation.KIND`.
     public String kind() {
         List<String> parts = belowFleet();
@@ -33,7 +28,7 @@ public record AuditLine(String service, AuditEntry entry, List<Change> differenc
                         .toList());
     }
 
-    /// The names and ids in the route, apart from the fleet.
+    /// The names in the route, apart from the fleet.
     public String subject() {
         List<String> parts = belowFleet();
         return String.join(
@@ -41,35 +36,31 @@ public record AuditLine(String service, AuditEntry entry, List<Change> differenc
                 IntStream.range(0, parts.size())
                         .filter(n -> !isFixed(parts, n))
                         .mapToObj(parts::get)
-                        .filter(part -> !NO_IDS.contains(part))
+                        .filter(part -> !NO_IDS.contains(part) && !StoredValue.isGeneratedId(part))
                         .toList());
     }
 
     /// The first values that differ.
-    public List<Value> values() {
-        List<Value> values = new ArrayList<>();
-        for (JsonNode change : entry.event().path("changes")) {
-            compare(change.path("key").asText(), change.path("before"), change.path("after"), values);
-        }
-        return values;
+    public List<StoredValue> values() {
+        return entry.event()
+                .path("changes")
+                .valueStream()
+                .flatMap(StoredValue::in)
+                .limit(VALUES_MAX)
+                .toList();
     }
 
-    private static void compare(String name, JsonNode before, JsonNode after, List<Value> found) {
-        if (found.size() == VALUES_MAX || text(before).equals(text(after))) {
-            return;
-        }
-        if (before.isObject() || after.isObject()) {
-            Stream.of(before, after)
-                    .flatMap(side -> side.propertyStream().map(field -> field.getKey()))
-                    .distinct()
-                    .forEach(field -> compare(name + " › " + field, before.path(field), after.path(field), found));
-        } else {
-            found.add(new Value(name, text(before), text(after)));
-        }
+    /// Whether the entry's heading leaves it open what has this value.
+    public boolean names(StoredValue value) {
+        return Stream.of("", subject(), entry.field("fleet")).noneMatch(value.subject()::equals);
     }
 
-    private static String text(JsonNode value) {
-        return value.isContainerNode() ? value.toString() : value.asText("");
+    /// A preview of files is a request to apply them that stores nothing.
+    boolean isPreview() {
+        return kind().equals("POST.apply")
+                && entry.field("stage").equals("DONE")
+                && difference.isEmpty()
+                && entry.event().path("changes").isEmpty();
     }
 
     /// A route alternates between a collection and one of its members.

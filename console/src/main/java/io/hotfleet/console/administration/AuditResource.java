@@ -126,7 +126,10 @@ class AuditResource {
             AuditEntry entry = trail.take();
             if (!isRepeated) {
                 shown.add(entry.field("request"));
-                lines.add(new AuditLine(service.get(), entry, difference(entry)));
+                AuditLine line = new AuditLine(service.get(), entry, difference(entry));
+                if (!line.isPreview()) {
+                    lines.add(line);
+                }
             }
         }
         return lines;

@@ -31,6 +31,14 @@ public record Band(
 
     public record TileGroup(String patchGroup, String cluster, List<ServerTile> tiles) {}
 
+    /// Of the servers that have a tile.
+    public long harmed() {
+        return groups.stream()
+                .flatMap(group -> group.tiles().stream())
+                .filter(tile -> tile.status().harm() != null)
+                .count();
+    }
+
     /// Empty until a patch-service of this version has counted the fleet.
     static List<Band> of(FleetMap map, TableFindings tables) {
         FleetMap.Census census = map.census();

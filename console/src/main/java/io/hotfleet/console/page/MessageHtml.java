@@ -27,29 +27,18 @@ final class MessageHtml {
     private static final HtmlEscaper ESCAPER = new HtmlEscaper(List.of());
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-    private static final Pattern ID = Pattern.compile(
-            "(?:(\\d{4}-(?:0[1-9]|1[0-2]))-)?(windows-(?:server-\\d{4}(?:-azure-edition)?|11-\\d\\dh\\d))(?:-(KB\\d+))?");
-
     /// A month by itself, and not as the beginning of a date or an id.
     private static final Pattern MONTH = Pattern.compile("(?<![\\w-])20\\d\\d-(?:0[1-9]|1[0-2])(?![\\w-])");
 
     private MessageHtml() {}
 
-    /// Spells out the ids of products and rollouts.
-    static String withoutIds(String text, @TemplateAttribute("locale") Object locale) {
-        return ID.matcher(text).replaceAll(id -> {
-            String month = id.group(1) == null ? "" : Formats.inWords(YearMonth.parse(id.group(1)), locale) + ", ";
-            return month + Texts.word("product", id.group(2), locale) + (id.group(3) == null ? "" : ", " + id.group(3));
-        });
-    }
-
     static RawString inPlainWords(Message message, @TemplateAttribute("locale") Object locale) {
-        return new RawString(withoutIds(sentence(message, locale), locale) + commands(message));
+        return new RawString(InternalNames.withoutIds(sentence(message, locale), locale) + commands(message));
     }
 
     /// A line of a preview. Its message has months such as `2026-11`, which programs read.
     static RawString asEffect(Message message, @TemplateAttribute("locale") Object locale) {
-        String text = MONTH.matcher(withoutIds(sentence(message, locale), locale))
+        String text = MONTH.matcher(InternalNames.withoutIds(sentence(message, locale), locale))
                 .replaceAll(month -> Formats.inWords(YearMonth.parse(month.group()), locale));
         return new RawString(text + commands(message));
     }
@@ -75,7 +64,7 @@ final class MessageHtml {
     /// @param zone empty for UTC
     static String inZone(Message message, String zone, @TemplateAttribute("locale") Object locale) {
         ZoneId shown = zone.isEmpty() ? ZoneOffset.UTC : ZoneId.of(zone);
-        return withoutIds(PageText.withoutOptions(message).text((Locale) locale, shown), locale);
+        return InternalNames.withoutIds(PageText.withoutOptions(message).text((Locale) locale, shown), locale);
     }
 
     static String asServerState(String name, @TemplateAttribute("locale") Object locale) {

@@ -15,7 +15,7 @@ import java.util.Properties;
 ///
 /// `{t:name}` is a text, `{t:name(value)}` one with a value in it, `{word:kind(value)}` what a value is called.
 @RegisterResources(globs = "texts*")
-final class Texts {
+public final class Texts {
     private static final Map<Locale, Properties> TEXTS =
             Map.of(Locale.ENGLISH, read(Locale.ENGLISH), Locale.GERMAN, read(Locale.GERMAN));
 
@@ -65,7 +65,7 @@ final class Texts {
 
     /// `{#if known:kind(value)}`: whether `{word:kind(value)}` has a text.
     @TemplateExtension(namespace = "known", matchName = TemplateExtension.ANY)
-    static boolean known(String kind, Object value) {
+    public static boolean known(String kind, Object value) {
         return TEXTS.get(Locale.ENGLISH).containsKey(kind + "." + value);
     }
 

@@ -116,7 +116,7 @@ final class Translations {
     }
 
     static String inWords(Diagnostic diagnostic, @TemplateAttribute("locale") Object locale) {
-        return asSentence(diagnostic, locale).text();
+        return InternalNames.withoutIds(asSentence(diagnostic, locale).text(), locale);
     }
 
     static Sentence asSentence(Diagnostic diagnostic, @TemplateAttribute("locale") Object locale) {

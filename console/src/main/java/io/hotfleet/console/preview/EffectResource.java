@@ -29,7 +29,9 @@ class EffectResource {
     }
 
     /// @param withRisks false if the action's page lists them itself
-    record EffectPage(String fleet, ChangePreview effect, boolean withRisks) implements TemplateInstance {}
+    /// @param refused whether the action is impossible, so that no later preview would have a plan
+    record EffectPage(String fleet, ChangePreview effect, boolean withRisks, boolean refused)
+            implements TemplateInstance {}
 
     /// @param option a field of the action's form, such as `soak=1h`
     @GET
@@ -55,17 +57,16 @@ class EffectResource {
                     case "expedite-fix" -> PreviewRequest.expediteFix(Address.required("/fix", fix), form.urgency());
                     default -> PreviewRequest.of(form.action(action), Address.required("/rollout", rollout));
                 };
-        return new EffectPage(fleet, effect(fleet, change), !action.equals("resume-month") && !action.equals("undo"));
-    }
-
-    private ChangePreview effect(String fleet, PreviewRequest change) {
+        boolean withRisks = !action.equals("resume-month") && !action.equals("undo");
         try {
-            return confirmations.effect(fleet, change).orElseGet(Confirmations::unavailable);
+            ChangePreview effect = confirmations.effect(fleet, change).orElseGet(Confirmations::unavailable);
+            return new EffectPage(fleet, effect, withRisks, false);
         } catch (CallRefused refused) {
             if (refused.status() == 401 || refused.status() == 403) {
                 throw refused;
             }
-            return ChangePreview.unknown(List.of(), Message.english(refused.detail()));
+            ChangePreview reason = ChangePreview.unknown(List.of(), Message.english(refused.detail()));
+            return new EffectPage(fleet, reason, withRisks, true);
         }
     }
 }

@@ -52,7 +52,8 @@ public record FirstServerChecklist(
             // An agent that has connected proves the address, also where the services have no common one.
             case ADDRESS -> reachable || enrolled();
             case UPDATES -> imported;
-            case PACKAGE -> packaged || enrolled();
+            // No other computer can use a package for a loopback address.
+            case PACKAGE -> (packaged && reachable) || enrolled();
             case ENROLMENT -> enrolled();
             case SELF_TEST -> passedSelfTest() && !updatesItself();
             case FULL_MODE -> takesCommands();

@@ -11,20 +11,20 @@ import io.hotfleet.console.fleet.Inventory;
 import io.hotfleet.console.fleet.Outcomes;
 import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.console.session.Viewer;
 import io.hotfleet.domain.catalog.CatalogueAge;
 import io.hotfleet.rest.PublicAddress;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.CookieParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.NewCookie;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
-import java.time.Clock;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
@@ -45,35 +45,32 @@ class FirstServerResource {
     /// In a larger fleet, the user types the server's name.
     private static final String SERVERS_MAX = "1000";
 
+    private static final String CHOICE = "first-server";
+    private static final int CHOICE_SECONDS = 30 * 24 * 60 * 60;
+
     private final Inventory inventory;
     private final Rollouts rollouts;
     private final Outcomes outcomes;
     private final Catalogue catalogue;
-    private final OnboardingTokens tokens;
+    private final FirstPackages packages;
     private final FirstUpdate firstUpdate;
     private final PublicAddress address;
-    private final Viewer viewer;
-    private final Clock clock;
 
     FirstServerResource(
             @RestClient Inventory inventory,
             @RestClient Rollouts rollouts,
             @RestClient Outcomes outcomes,
             @RestClient Catalogue catalogue,
-            @RestClient OnboardingTokens tokens,
+            FirstPackages packages,
             FirstUpdate firstUpdate,
-            PublicAddress address,
-            Viewer viewer,
-            Clock clock) {
+            PublicAddress address) {
         this.inventory = inventory;
         this.rollouts = rollouts;
         this.outcomes = outcomes;
         this.catalogue = catalogue;
-        this.tokens = tokens;
+        this.packages = packages;
         this.firstUpdate = firstUpdate;
         this.address = address;
-        this.viewer = viewer;
-        this.clock = clock;
     }
 
     record Choice(String fleet, FirstServerChecklist checklist, MachinePage candidates) implements TemplateInstance {}
@@ -97,11 +94,13 @@ class FirstServerResource {
             FirstUpdate.@Nullable Outlook outlook)
             implements TemplateInstance {}
 
-    /// Continues with the server that was chosen before, as far as the fleet shows that.
+    /// Continues with the server that was chosen before, in this browser or as far as the fleet shows that.
     @GET
-    public Response begin(@PathParam("fleet") String fleet) {
+    public Response begin(@PathParam("fleet") String fleet, @CookieParam(CHOICE) @Nullable String chosen) {
         return firstUpdate
                 .exception(fleet)
+                .or(() -> Optional.ofNullable(chosen))
+                .or(() -> packages.latestServer(fleet))
                 .filter(server -> isInFleet(fleet, server))
                 .or(() -> onlyServerWithAgent(fleet))
                 .map(server -> Address.seeOther(PAGE, fleet, server))
@@ -131,11 +130,24 @@ class FirstServerResource {
                 inventory.machines(fleet, Map.of("limit", SERVERS_MAX)));
     }
 
-    /// A choice is stored only with the hold, so a viewer can make one too.
+    /// The browser keeps the choice, so a viewer can make one too. The fleet learns it with the package or the hold.
     @GET
     @Path("choice")
     public Response chosen(@PathParam("fleet") String fleet, @RestQuery @Nullable String server) {
-        return Address.seeOther(PAGE, fleet, Address.required("/server", server));
+        String name = inventory
+                .machine(fleet, Address.required("/server", server))
+                .machine()
+                .machine();
+        // Without a path, the cookie belongs to this fleet's checklist.
+        NewCookie choice = new NewCookie.Builder(CHOICE)
+                .value(name)
+                .maxAge(CHOICE_SECONDS)
+                .httpOnly(true)
+                .sameSite(NewCookie.SameSite.LAX)
+                .build();
+        return Response.fromResponse(Address.seeOther(PAGE, fleet, name))
+                .cookie(choice)
+                .build();
     }
 
     @GET
@@ -151,7 +163,7 @@ class FirstServerResource {
                 newest != null
                         && CatalogueAge.behind(Map.of(row.product(), newest), view.at())
                                 .isEmpty(),
-                row.has(MachineRow.Contact.NEVER) && hasUnusedPackage(fleet),
+                row.has(MachineRow.Contact.NEVER) && packages.hasUnused(fleet),
                 outcomes.updates(fleet, row.machine(), null).items());
         boolean awaitsUpdate = checklist.takesCommands() && checklist.installed() == null;
         return new Steps(
@@ -162,7 +174,7 @@ class FirstServerResource {
                 rollouts.placement(fleet, row.machine()),
                 view,
                 address.console().map(URI::toString).orElse(""),
-                packageLabel(),
+                packages.label(row.machine()),
                 newest,
                 FirstUpdate.hasOthers(view),
                 firstUpdate
@@ -179,25 +191,6 @@ class FirstServerResource {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
-    }
-
-    /// It names the address, because a package for an earlier one is of no use.
-    private String packageLabel() {
-        return "first server"
-                + address.console().map(url -> ", for " + url.getAuthority()).orElse("");
-    }
-
-    /// False if that is unknown. Only operators may list tokens.
-    private boolean hasUnusedPackage(String fleet) {
-        try {
-            return viewer.operates()
-                    && tokens.of(fleet).items().stream()
-                            .filter(token -> packageLabel().equals(token.label()) && token.revokedAt() == null)
-                            .anyMatch(token -> token.uses() < token.usesMax()
-                                    && token.expiresAt().isAfter(clock.instant()));
-        } catch (RuntimeException unavailable) {
-            return false;
-        }
     }
 
     @POST
@@ -221,7 +214,7 @@ class FirstServerResource {
         rollouts.approve(
                 fleet,
                 Address.required("/rollout", rollout),
-                new Rollouts.Approval(Address.required("/reference", reference)));
+                new Rollouts.Approval(Address.required("/reference", Address.line("/reference", reference))));
         return Address.seeOther(PAGE, fleet, server);
     }
 

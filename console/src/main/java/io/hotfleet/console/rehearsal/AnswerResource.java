@@ -2,7 +2,6 @@ package io.hotfleet.console.rehearsal;
 
 import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.rehearsal.RehearsalResource.Compared;
-import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.report.stress.StressReport;
@@ -63,7 +62,8 @@ public class AnswerResource {
 
     record Nights(UpdatePlan plan, List<PatchNight> nights, List<UpdatePlan.Entry> rows) implements TemplateInstance {}
 
-    record Unanswered(Rejection error) implements TemplateInstance {}
+    /// @param temporary whether a later request may succeed
+    record Unanswered(Rejection error, boolean temporary) implements TemplateInstance {}
 
     @POST
     @Path("savings")
@@ -88,7 +88,7 @@ public class AnswerResource {
                     .toList();
             List<Stopping> stopping = tested.stream()
                     .filter(one -> Boolean.FALSE.equals(one.survives()) && !one.pair())
-                    .map(one -> new Stopping(GroupNames.readable(one.name()), one))
+                    .map(one -> new Stopping(one.name(), one))
                     .toList();
             int assumed = (int)
                     tested.stream().filter(one -> !one.assumes().isEmpty()).count();
@@ -145,9 +145,9 @@ public class AnswerResource {
         try {
             return answer.get();
         } catch (CallRefused e) {
-            return new Unanswered(Rejection.of(e));
+            return new Unanswered(Rejection.of(e), e.status() == 429 || e.status() >= 500);
         } catch (ServiceUnavailable e) {
-            return new Unanswered(Rejection.of(e));
+            return new Unanswered(Rejection.of(e), true);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.console.scenario;
 
 import io.hotfleet.console.page.ConsoleWording;
+import io.hotfleet.console.page.InternalNames;
 import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.scenario.ScenarioSections;
@@ -47,7 +48,9 @@ final class ScenarioParts {
     }
 
     static RawString asSections(StressReport report, @TemplateAttribute("locale") Object locale) {
-        return ConsoleWording.render(locale, _ -> HtmlReport.fragment(new StressSections(report).withPictures()));
+        return InternalNames.withoutIdsInMarkup(
+                ConsoleWording.render(locale, _ -> HtmlReport.fragment(new StressSections(report).withPictures())),
+                locale);
     }
 
     static long percentDone(ScenarioVerdict verdict) {

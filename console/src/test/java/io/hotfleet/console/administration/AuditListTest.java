@@ -1,6 +1,7 @@
 package io.hotfleet.console.administration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -71,8 +72,41 @@ class AuditListTest {
                          {"key": "new", "before": null, "after": {"until": null, "reason": "c"}}]}""");
 
         assertThat(line.values())
+                .extracting(
+                        StoredValue::subject,
+                        StoredValue::field,
+                        one -> one.before().items(),
+                        one -> one.after().items())
                 .containsExactly(
-                        new AuditLine.Value("audit › reason", "a", "b"), new AuditLine.Value("new › reason", "", "c"));
+                        tuple("audit", "reason", List.of("a"), List.of("b")),
+                        tuple("new", "reason", List.of(), List.of("c")));
+    }
+
+    @Test
+    void generatedIdsAndTechnicalValuesAreLeftToTheDownload() throws IOException {
+        AuditLine line = line("""
+            {"operation": "PUT /api/v1/fleets/lab/requests/439a90034075", "changes": [{"key": "439a90034075", "after":
+              {"targets": ["web-1", "web-2"], "expires": "2026-11-11T23:21:00+01:00", "pass_freeze": false,
+               "request_hash": "3a6b", "first_machines": {"web-1": "FIX::true"}}}]}""");
+
+        assertThat(line.subject()).isEmpty();
+        assertThat(line.values()).extracting(StoredValue::field).containsExactly("targets", "expires");
+        assertThat(line.values()).noneMatch(line::names);
+        assertThat(line.values().getLast().after().time()).isEqualTo("2026-11-11T22:21:00Z");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        DONE | [] | true
+        DONE | [{"key": "lab"}] | false
+        REQUESTED | [] | false
+        """)
+    void onlyAFinishedApplyThatHasStoredNothingIsAPreview(String stage, String changes, boolean isPreview)
+            throws IOException {
+        AuditLine line = line("""
+            {"operation": "POST /api/v1/apply", "stage": "%s", "changes": %s}""".formatted(stage, changes));
+
+        assertThat(line.isPreview()).isEqualTo(isPreview);
     }
 
     private static AuditLine line(String event) throws IOException {

@@ -23,7 +23,7 @@ class NavigationTest {
     @Test
     void theMenusHaveAtMostEighteenEntries() throws IOException {
         int top = menusIn(TEMPLATES.resolve("frame.html")).stream()
-                .mapToInt(menu -> menu.split("href=\"/(?!fleets/)", -1).length - 1)
+                .mapToInt(menu -> menu.split("href=\"/(?!fleets)", -1).length - 1)
                 .sum();
         int tabs = FleetTab.all().size();
         int subTabs = FleetTab.all().stream()

@@ -41,8 +41,8 @@ class TextsTest {
         });
 
         assertThat(found(USED)).isEqualTo(single);
-        // ConsoleWording chooses these.
-        groups.remove("inConsole");
+        // ConsoleWording and InternalNames choose these.
+        groups.removeAll(Set.of("inConsole", "groupNamed", "groupOf", "factOrSignal"));
         assertThat(found(CHOSEN)).isEqualTo(groups);
     }
 

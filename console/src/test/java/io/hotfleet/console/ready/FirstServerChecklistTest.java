@@ -42,6 +42,12 @@ class FirstServerChecklistTest {
     }
 
     @Test
+    void aPackageForALoopbackAddressDoesNotCount() {
+        assertThat(new FirstServerChecklist(UNSEEN, false, true, true, List.of()).isDone(PACKAGE))
+                .isFalse();
+    }
+
+    @Test
     void theSelfTestMustHaveRunAndPassedWithoutAutomaticUpdates() {
         SelfTest failed = new SelfTest(9, 1, 0, List.of(new FailedCheck("Clock", "wrong")), List.of());
 

@@ -1,7 +1,6 @@
 package io.hotfleet.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.planner.cluster.Service;
 import io.hotfleet.planner.registry.ServiceRemedies;
 import io.hotfleet.planner.registry.ServiceRisks;
@@ -50,8 +49,4 @@ public record ServiceView(
             boolean witness) {}
 
     public record ServiceMove(String machine, String from, String to) {}
-
-    public String readableName() {
-        return GroupNames.readable(service);
-    }
 }

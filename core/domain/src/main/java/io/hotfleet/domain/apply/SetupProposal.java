@@ -2,6 +2,7 @@ package io.hotfleet.domain.apply;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.message.Message;
@@ -80,6 +81,11 @@ public record SetupProposal(
     /// Whether the notes name servers that miss their first window.
     public boolean hasLateServers() {
         return notes.stream().anyMatch(note -> note.is(SetupText.LATER_THAN_FIRST_WINDOW));
+    }
+
+    /// Whether a plan was omitted, so that the notes may lack servers that are late.
+    public boolean lacksPlans() {
+        return diagnostics.stream().anyMatch(warning -> warning.code() == DiagnosticCode.PLAN_OMITTED);
     }
 
     /// Something that can be left out of the fleet. To change that, add its `choice` to the request's `columns`,

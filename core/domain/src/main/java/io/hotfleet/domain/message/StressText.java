@@ -115,10 +115,10 @@ public enum StressText implements MessageCode {
     STRESS_INDEPENDENT_WITNESS("an independent witness for {0}", "ein unabhängiger Zeuge für {0}"),
     STRESS_LOCATION_STAYS_UP(
             "no failure of {0}, where all its members are", "kein Ausfall von {0}, wo alle Mitglieder stehen"),
-    STRESS_ONE_DOMAIN("that the controllers are of one domain", "die Controller zu einer Domäne gehören"),
+    STRESS_ONE_DOMAIN("that the controllers are of one domain", "Die Controller gehören zu einer Domäne"),
     STRESS_ONE_DOMAIN_DESPITE_COLUMN(
             "that the controllers are of one domain, although the unread column \"{0}\" has {1}",
-            "die Controller zu einer Domäne gehören, obwohl die nicht gelesene Spalte „{0}“ {1} enthält"),
+            "Die Controller gehören zu einer Domäne, obwohl die nicht gelesene Spalte „{0}“ {1} enthält"),
     STRESS_UNSEEN_RUN("that machines without an agent are up", "Computer ohne Agent laufen"),
     STRESS_IS_DRAINED("{0} is drained", "{0} geleert ist"),
     STRESS_MAY_OVERLAP("{0}, which nothing keeps apart", "{0}, was zugleich geschehen kann"),

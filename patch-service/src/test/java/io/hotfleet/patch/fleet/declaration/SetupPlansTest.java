@@ -3,6 +3,7 @@ package io.hotfleet.patch.fleet.declaration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.apply.FleetFiles;
+import io.hotfleet.domain.apply.GroupProposal;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -27,15 +28,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SetupPlansTest {
     private static final String TABLE = """
             Server,Operating System,Maintenance window
-            s1,Windows Server 2025 Standard,Sat 22:00-04:00
-            s2,Windows Server 2025 Standard,Sat 22:00-04:00
-            s3,Windows Server 2025 Standard,Sat 22:00-04:00
+            web01,Windows Server 2025 Standard,Sat 22:00-04:00
+            web02,Windows Server 2025 Standard,Sat 22:00-04:00
+            web03,Windows Server 2025 Standard,Sat 22:00-04:00
             """;
 
     @Test
     void setUpWithinItsDeadlineHasItsPlans() {
         SetupProposal proposal = propose(() -> false);
 
+        assertThat(proposal.lacksPlans()).isFalse();
         assertThat(proposal.paces()).hasSize(2);
         assertThat(proposal.nights()).isNotEmpty();
         assertThat(proposal.diagnostics()).extracting(Diagnostic::code).doesNotContain(DiagnosticCode.PLAN_OMITTED);
@@ -55,6 +57,17 @@ class SetupPlansTest {
                 .extracting(Diagnostic::code)
                 .contains(DiagnosticCode.PLAN_OMITTED)
                 .doesNotContain(DiagnosticCode.PLAN_INCOMPLETE);
+    }
+
+    @Test
+    void setUpWithoutPlansSaysSoAndSelectsTheSameGroups() {
+        SetupProposal proposal = propose(() -> true);
+
+        assertThat(proposal.lacksPlans()).isTrue();
+        assertThat(proposal.proposedGroups())
+                .isNotEmpty()
+                .allMatch(GroupProposal::applies)
+                .isEqualTo(propose(() -> false).proposedGroups());
     }
 
     @Test

@@ -19,6 +19,12 @@ final class AppliedFleet {
                 .toArray(String[]::new));
     }
 
+    /// Its machines wait for agents.
+    static void applyReal(String name, String fleetFile) throws IOException {
+        Path file = Files.writeString(SharedStack.CLI.home().resolve(name + ".yaml"), fleetFile);
+        run("apply", "--fleet=" + name, file.toString());
+    }
+
     static void delete(String name) {
         run("fleet", "delete", name, "--yes");
     }

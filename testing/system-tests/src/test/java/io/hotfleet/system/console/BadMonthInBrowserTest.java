@@ -10,7 +10,10 @@ import com.microsoft.playwright.Page;
 import io.hotfleet.system.stack.SharedStack;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +28,15 @@ class BadMonthInBrowserTest {
     private static final String FLEET = "/fleets/untidy-trial";
     private static final String ROLLOUT = FLEET + "/rollouts/2026-11-windows-server-2025";
 
+    private static final Pattern INTERNAL_NAME = Pattern.compile(
+            "\\S*(\\b(names|pool|partners)\\.\\w|domain-controllers|windows-server-|osBuild|diskRead|\\b[a-z]+_[a-z]+\\b)\\S*");
+    /// Also the folded texts, but not what is meant to be typed.
+    private static final String TEXTS = """
+            main => {
+              main.querySelectorAll('code, style').forEach(typed => typed.remove());
+              return main.innerHTML.replace(/<[^>]*>/g, ' ');
+            }""";
+
     private Page page;
 
     @AfterAll
@@ -35,7 +47,7 @@ class BadMonthInBrowserTest {
 
     @Test
     void everyPreviewOpensAndOneDecisionProtectsAllButTheHeldServer(Visitor visitor) {
-        page = visitor.signedIn("operator", new NewContextOptions().setTimezoneId("Europe/Berlin"));
+        page = visitor.signedIn("admin", new NewContextOptions().setTimezoneId("Europe/Berlin"));
 
         practiseNovember();
 
@@ -48,6 +60,8 @@ class BadMonthInBrowserTest {
         Visitor.confirm(page);
         press(page, "Lift: audit");
         page.locator("[name=confirmed]").waitFor();
+
+        assertThat(internalNames()).isEmpty();
 
         page.navigate(FLEET);
         page.locator("[data-choice=resume] .unprotected").waitFor();
@@ -98,6 +112,31 @@ class BadMonthInBrowserTest {
         page.navigate(FLEET);
         page.locator("#decision:has-text('crashed') .remarks:has-text('Server 2016')")
                 .waitFor();
+    }
+
+    private List<String> internalNames() {
+        List<String> pages = Stream.concat(
+                        Stream.of(
+                                        "",
+                                        "/plan",
+                                        "/machines",
+                                        "/machines/DC01",
+                                        "/services",
+                                        "/stress",
+                                        "/report",
+                                        "/summary")
+                                .map(path -> FLEET + path),
+                        Stream.of("/", ROLLOUT, ROLLOUT + "/health", "/administration/audit"))
+                .toList();
+        List<String> found = new ArrayList<>();
+        for (String address : pages) {
+            page.navigate(address);
+            INTERNAL_NAME
+                    .matcher((String) page.locator("main").evaluate(TEXTS))
+                    .results()
+                    .forEach(name -> found.add(address + ": " + name.group()));
+        }
+        return found;
     }
 
     private void open(String address) {

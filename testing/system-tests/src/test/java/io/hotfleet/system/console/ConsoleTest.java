@@ -212,7 +212,7 @@ class ConsoleTest {
                                 .setData("[{\"machine\": \"sql-3\", \"seq\": 1, \"outcome\": \"OFFLINE\"}]"));
 
         assertThat(page.locator(".nodes .down").innerText()).contains("sql-3", "down", "no vote");
-        assertThat(page.textContent("#service-list")).contains("Quorum margin: none", "1 × generic");
+        assertThat(page.textContent("#service-list")).contains("Quorum margin: none", "1 × role of unknown type");
         assertThat(page.locator("#stale").isHidden()).isTrue();
         visitor.complaints().removeIf(complaint -> complaint.contains("ERR_INTERNET_DISCONNECTED"));
     }

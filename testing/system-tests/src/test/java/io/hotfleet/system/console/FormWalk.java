@@ -6,10 +6,13 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.assertj.core.api.SoftAssertions;
+import org.awaitility.Awaitility;
 
 /// What a person does to one form. In every address, value and selector, `#` stands for the number of the save.
 final class FormWalk {
@@ -23,6 +26,7 @@ final class FormWalk {
     private final String name;
     private final String address;
     private final List<Field> fields = new ArrayList<>();
+    private IntConsumer preparation = _ -> {};
     private Consumer<Page> approach = _ -> {};
     private String button = "button";
 
@@ -41,6 +45,12 @@ final class FormWalk {
 
     FormWalk field(String field, String valid, String... mistakes) {
         fields.add(new Field(field, valid, List.of(mistakes)));
+        return this;
+    }
+
+    /// What has to happen before the page has the form. It gets the number of the save.
+    FormWalk given(IntConsumer state) {
+        preparation = state;
         return this;
     }
 
@@ -83,9 +93,25 @@ final class FormWalk {
                 .isZero();
     }
 
+    /// For a form that appears only after the services' next round.
+    static Consumer<Page> awaiting(String form) {
+        return page -> Awaitility.await()
+                .atMost(Duration.ofMinutes(3))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .pollInSameThread()
+                .until(() -> {
+                    page.reload();
+                    return page.locator("[data-form=" + form + "]").count() > 0;
+                });
+    }
+
     private void open(Page page, int save) {
+        preparation.accept(save);
         page.navigate(numbered(address, save));
         approach.accept(page);
+        // A refresh could remove a form that has been sent, before the next page has arrived.
+        page.locator("#follow").evaluateAll("all => all.forEach(one => one.checked = false)");
     }
 
     private void fill(Page page, int save) {

@@ -15,12 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,27 +40,6 @@ class FormsInBrowserTest {
     private static final String TWO_CELLS = "one\ttwo";
     private static final String NOBODY_LISTENS = "http://127.0.0.1:1/";
 
-    /// They need a state that takes a test of its own to reach, and are sent by the same script.
-    private static final Map<String, Set<String>> NOT_WALKED = Map.of(
-            "an agent",
-            Set.of(
-                    "first-hold",
-                    "first-approval",
-                    "first-update",
-                    "first-lift",
-                    "role-acceptance",
-                    "enrolment-reset",
-                    "claim",
-                    "placement"),
-            "a health finding",
-            Set.of("dismissal", "restoration"),
-            "a change of the shared catalogue",
-            Set.of("import-preview", "import", "unknown-release"),
-            "a delivery that has failed for days",
-            Set.of("delivery-retry"),
-            "a rehearsal that is still running",
-            Set.of("rehearsal-cancellation"));
-
     /// The sign-in needs no script, and the upload has its own, because every step sends the files again.
     private static final Pattern SENT_OTHERWISE = Pattern.compile("action=\"/sign-in|id=\"(setup|rehearse)\"");
 
@@ -69,12 +47,14 @@ class FormsInBrowserTest {
     private static Path folder;
 
     private static Page page;
+    private static EventForms events;
 
     @BeforeAll
     static void enter(Visitor visitor) throws IOException {
         Files.writeString(folder.resolve("releases.json"), "[]");
         Files.writeString(folder.resolve("notes.json"), "not JSON");
-        apply("walked", """
+        events = new EventForms();
+        AppliedFleet.applyReal("walked", """
             zone: Europe/Berlin
             defaults: {kb: up-to-date, window: "saturday 22:00-04:00"}
             clusters: [{name: sql, witness: none, nodes: [sql-1, sql-2]}]
@@ -111,6 +91,11 @@ class FormsInBrowserTest {
         }
     }
 
+    @AfterAll
+    static void leave() {
+        events.close();
+    }
+
     /// The browser logs each refusal.
     @AfterEach
     void forgetRefusals(Visitor visitor) {
@@ -119,8 +104,13 @@ class FormsInBrowserTest {
 
     /// A form that removes something follows the one that adds it.
     static Stream<FormWalk> walks() {
-        return Stream.of(settings(), machines(), restraints(), receivers(), rollouts(), others())
+        return Stream.of(settings(), machines(), restraints(), receivers(), rollouts(), others(), events.walks())
                 .flatMap(walks -> walks);
+    }
+
+    /// `-Dhotfleet.forms=REGEX` walks only the forms with such a name.
+    static Stream<FormWalk> chosenWalks() {
+        return walks().filter(walk -> walk.name().matches(System.getProperty("hotfleet.forms", ".*")));
     }
 
     private static Stream<FormWalk> settings() {
@@ -248,7 +238,7 @@ class FormsInBrowserTest {
                 new FormWalk("message-target", FLEET + "/messages")
                         .field("name", "team-#", "two words")
                         .field("kind", "teams")
-                        .field("to", null, "nobody")
+                        .field("to", null)
                         .field("url", NOBODY_LISTENS, "ftp://127.0.0.1/")
                         .field("zone", "UTC", "Europe/Atlantis")
                         .field("restartsAt", "15:00", ""),
@@ -260,7 +250,7 @@ class FormsInBrowserTest {
                         .field("url", NOBODY_LISTENS, "ftp://127.0.0.1/")
                         .field("signingSecret", null, "two words")
                         .field("authorizationSecret", null, "two words")
-                        .field("report", null, "no address")
+                        .field("report", null, "no address", "ftp://127.0.0.1/")
                         .field("fields", "project=OPS", "project"),
                 new FormWalk("webhook-removal", FLEET + "/webhooks"),
                 new FormWalk("token", FLEET + "/tokens")
@@ -286,6 +276,10 @@ class FormsInBrowserTest {
                         .field("reason", "exploited", TWO_CELLS),
                 new FormWalk("month", STOPPED + "/months/2026-11/resume").field("reason", "checked", TWO_CELLS),
                 new FormWalk("undo", rollout + "/undo").field("reason", "stop errors", TWO_CELLS),
+                new FormWalk("cumulative", rollout + "/cumulative?machine=web-2")
+                        .field("machine", null, "web-9")
+                        .field("reason", "exposed", TWO_CELLS)
+                        .pressing("main .btn-primary"),
                 new FormWalk("decision", STOPPED + "/decision/" + NOVEMBER + "/cumulative")
                         .field("reason", "exposed", TWO_CELLS));
     }
@@ -309,7 +303,7 @@ class FormsInBrowserTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("walks")
+    @MethodSource("chosenWalks")
     void aFormKeepsWhatWasTyped(FormWalk form) {
         form.walk(page);
     }
@@ -327,12 +321,8 @@ class FormsInBrowserTest {
                         .forEach(tags::add);
             }
         }
-        // Every walk through a preview passes its form, and ExposureInBrowserTest makes the mistakes of the other.
-        List<String> known = Stream.of(
-                        walks().map(FormWalk::name),
-                        NOT_WALKED.values().stream().flatMap(Set::stream),
-                        Stream.of("confirmation", "cumulative"))
-                .flatMap(names -> names)
+        // Every walk through a preview passes its form.
+        List<String> known = Stream.concat(walks().map(FormWalk::name), Stream.of("confirmation"))
                 .toList();
 
         assertThat(tags).allMatch(tag -> tag.contains(" action=\""));
@@ -390,13 +380,6 @@ class FormsInBrowserTest {
             assertThat(other.inputValue("[name=label]")).isEqualTo("rack-9");
         }
         visitor.complaints().removeIf(complaint -> complaint.matches(".*(ERR_FAILED|status of 401).*"));
-    }
-
-    private static void apply(String fleet, String file) throws IOException {
-        run(
-                "apply",
-                "--fleet=" + fleet,
-                Files.writeString(folder.resolve("fleet.yaml"), file).toString());
     }
 
     private static void run(String... arguments) {

@@ -99,7 +99,8 @@ class IncidentInBrowserTest {
         follow(page, "pilot");
         assertThat(page.innerText("#next-update time")).contains("Jan 2027");
 
-        assertThat(page.innerText("h1")).isEqualTo("pilot protected stop error");
+        assertThat(page.innerText("h1")).isEqualTo("pilot stop error");
+        assertThat(page.innerText("#state")).containsIgnoringCase("protected, stop error");
         assertThat(page.innerText(".identity"))
                 .containsSubsequence("Windows Server 2022", "dns", "Test", "18:00-23:30", "its own");
         assertThat(visitor.barriersInBothLanguages(page, "server")).isEmpty();

@@ -87,15 +87,16 @@ class PolicyInBrowserTest {
     }
 
     @Test
-    void clearingTheFailureGateNeedsAConfirmation(Visitor visitor) throws IOException, InterruptedException {
+    void clearingTheFailureLimitNeedsAConfirmation(Visitor visitor) throws IOException, InterruptedException {
         String policy = fleet.send(PATCH, "GET", "/policy", "");
         fleet.put(PATCH, "/policy", """
-                {"approvalRequired": true, "failureGate": {"number": 0, "auto": true}}""");
+                {"approvalRequired": true, "failureGate": {"number": 0}}""");
         page.navigate("/fleets/edited/policy");
-        page.uncheck("[name=failuresAuto]");
+        page.getByText("More settings").click();
+        page.fill("[name=failuresMax]", "");
         press(page, "Save");
 
-        assertThat(page.innerText("#risks")).contains("Removes a protection: Failure limit: none instead of automatic");
+        assertThat(page.innerText("#risks")).contains("Removes a protection: Failure limit");
         assertThat(page.innerText("#effect")).contains("No machine gets another time");
         assertThat(visitor.barriers(page, "change-preview")).isEmpty();
         press(page, "Save");
@@ -270,6 +271,7 @@ class PolicyInBrowserTest {
         page.fill("[name=zone]", "UTC");
         page.fill("[name=schedule0]", "monthly");
         page.fill("[name=schedule0text]", "3rd Wed 8-11 PM");
+        page.fill("[name=freeze0]", "easter");
         page.fill("[name=freeze0from]", "2026-03-30");
         page.fill("[name=freeze0to]", "2026-04-02");
         press(page, "Show openings");

@@ -98,14 +98,14 @@ class ServicesInBrowserTest {
     private static void followAdvice(Page page, Visitor visitor) {
         page.navigate(FLEET);
         assertThat(page.innerText(".advice"))
-                .contains("One failure would stop 3 services", "domain-controllers, files and 1 more");
+                .contains("One failure would stop 3 services", "Domain controllers, files and 1 more");
         assertThat(visitor.barriersInBothLanguages(page, "services-advice")).isEmpty();
         follow(page, "Show: Services");
 
-        assertThat(names(page)).containsExactly("domain-controllers", "files", "web", "print", "sql", "app", "log");
+        assertThat(names(page)).containsExactly("Domain controllers", "files", "web", "print", "sql", "app", "log");
         assertThat(row(page, "web")).contains("up to 50% at a time · needs 2", "It stops if esx-1 fails.");
         assertThat(row(page, "print")).contains("Outage allowed");
-        assertThat(row(page, "sql")).contains("No single host", "Also the group partners");
+        assertThat(row(page, "sql")).contains("Survives one failure", "Also the group partners");
         assertThat(row(page, "app")).contains("Guess", "It stops if esx-2 fails.");
         assertThat(visitor.barriersInBothLanguages(page, "services")).isEmpty();
     }
@@ -123,15 +123,15 @@ class ServicesInBrowserTest {
     }
 
     private void recordMove(Page page, Visitor visitor) throws IOException, InterruptedException {
-        assertThat(row(page, "domain-controllers")).contains("Move dc-2 to esx-3.");
+        assertThat(row(page, "Domain controllers")).contains("Move dc-2 to esx-3.");
         follow(page, "Record the move: dc-2");
         assertThat(visitor.barriersInBothLanguages(page, "move")).isEmpty();
         press(page, "Preview");
-        assertThat(page.innerText("main")).contains("dc-2 · Host\tesx-1\tesx-3", "no longer stops domain-controllers");
+        assertThat(page.innerText("main")).contains("dc-2 · Host\tesx-1\tesx-3", "no longer stops Domain controllers");
         assertThat(get("/machines/dc-2/placement").findValuesAsText("name")).containsExactly("esx-1");
         confirm(page);
         assertThat(get("/machines/dc-2/placement").findValuesAsText("name")).containsExactly("esx-3");
-        assertThat(row(page, "domain-controllers")).contains("No single host");
+        assertThat(row(page, "Domain controllers")).contains("Survives one failure");
 
         follow(page, "Change host: log");
         page.fill("[name=newHost]", "log-1");

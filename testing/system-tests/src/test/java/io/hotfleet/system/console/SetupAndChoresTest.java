@@ -361,7 +361,7 @@ class SetupAndChoresTest {
                 .as("nothing is downloaded from Microsoft")
                 .containsPattern("hotfleet.releases.mirror[^}]*127.0.0.1");
         Page page = visitor.signedIn("admin", new NewContextOptions());
-        List<String> before = catalogue();
+        SharedCatalogue catalogue = new SharedCatalogue(api);
         page.navigate("/administration");
         press(page, "Get updates from Microsoft");
         assertThat(page.innerText("main")).contains("nothing has been imported yet", "added:");
@@ -374,30 +374,15 @@ class SetupAndChoresTest {
                         .post("/administration/import/preview")
                         .status())
                 .isEqualTo(403);
-        assertThat(catalogue()).isEqualTo(before);
+        assertThat(catalogue.added()).isEmpty();
 
         press(page, "Import releases");
 
-        List<String> added =
-                catalogue().stream().filter(path -> !before.contains(path)).toList();
-        added.forEach(path -> api.ask("DELETE", path, null));
+        List<String> added = catalogue.added();
+        catalogue.restore();
         assertThat(added).isNotEmpty();
         assertThat(page.innerText("main")).contains("The import is complete");
-        assertThat(catalogue()).as("the shared catalogue is as it was").isEqualTo(before);
-    }
-
-    private List<String> catalogue() {
-        return Stream.concat(
-                        api.get("releases?limit=1000")
-                                .path("items")
-                                .valueStream()
-                                .map(row -> "releases/" + row.path("product").asText() + "/"
-                                        + row.path("kb").asText()),
-                        api.get("other-updates")
-                                .path("items")
-                                .valueStream()
-                                .map(row -> "other-updates/" + row.path("kb").asText()))
-                .toList();
+        assertThat(catalogue.added()).as("the shared catalogue is as it was").isEmpty();
     }
 
     private static void select(Page page, String chore, String... machines) {

@@ -60,7 +60,7 @@ class TableInBrowserTest {
         SetupSteps.answers(page);
         assertThat(page.innerText("[data-answer=failures]"))
                 .contains("SQLAG01 stops if esx02 fails")
-                .containsPattern("(?i)domain-controllers stops if esx01");
+                .containsPattern("(?i)domain controllers stops if esx01");
         step(page, "apply");
         page.waitForURL("**/fleets/virtual/setup");
         assertThat(api.get("fleets/virtual/clusters").findValuesAsText("cluster"))

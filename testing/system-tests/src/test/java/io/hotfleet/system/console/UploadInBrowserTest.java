@@ -222,8 +222,7 @@ class UploadInBrowserTest {
         visitor.complaints().removeIf(complaint -> complaint.contains("400"));
         page.getByLabel("Machines without a maintenance window: 2").check();
 
-        assertThat(page.textContent("#confirm"))
-                .contains("Missing protections", "Add machines: 2", "Soak time between cluster nodes");
+        assertThat(page.textContent("#confirm")).contains("Add machines: 2", "Add clusters: 1");
         assertThat(page.request().get("/fleets/direct").status()).isEqualTo(404);
         assertThat(visitor.barriers(page, "apply")).isEmpty();
         press(page, "Create the paused fleet");
@@ -232,7 +231,7 @@ class UploadInBrowserTest {
 
         assertThat(page.innerText(".alert-warning")).contains("This fleet is paused");
         page.navigate("/fleets/direct/policy");
-        assertThat(page.isChecked("[name=failuresAuto]")).isTrue();
+        assertThat(page.inputValue("[name=healthFindings]")).as("a safe default").isEqualTo("hold");
         page.navigate("/calendar");
         AppliedFleet.delete("direct");
     }

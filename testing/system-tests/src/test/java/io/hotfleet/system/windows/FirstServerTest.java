@@ -77,7 +77,13 @@ class FirstServerTest {
         page.click("#step-PACKAGE summary");
         Path zip = page.waitForDownload(() -> press(page, "Download agent package"))
                 .path();
-        page.locator("#step-PACKAGE.done").waitFor();
+        page.navigate("/" + FLEET + "/first-server");
+        awaitCurrent("ADDRESS");
+        assertThat(page.locator("#step-PACKAGE.done").count()).isZero();
+        try (Page colleague = visitor.signedIn("operator", new NewContextOptions())) {
+            colleague.navigate("/" + FLEET + "/first-server");
+            assertThat(colleague.url()).endsWith("/servers/spare");
+        }
 
         unpack(spare, zip);
         runCommands(spare, "ENROLMENT", AgentGuideTest.DOWNLOADED);
@@ -104,11 +110,8 @@ class FirstServerTest {
         pilot.script("& '%s/package/Install-HotfleetAgent.ps1'".formatted(pilot.folder()))
                 .succeeded();
 
-        // With two agents, Hotfleet does not guess which server is the spare one.
+        // The choice still counts once two servers have an agent.
         page.navigate("/" + FLEET + "/first-server");
-        page.selectOption("[name=server]", "spare");
-        press(page, "Continue");
-
         press(page, "Hold the other servers and resume");
         page.fill("[name=reference]", "CHG1");
         barriers.addAll(visitor.barriers(page, "first-approval"));
