@@ -231,7 +231,9 @@ class UploadInBrowserTest {
 
         assertThat(page.innerText(".alert-warning")).contains("This fleet is paused");
         page.navigate("/fleets/direct/policy");
-        assertThat(page.inputValue("[name=healthFindings]")).as("a safe default").isEqualTo("hold");
+        assertThat(page.inputValue("[name=healthFindings]"))
+                .as("a safe default")
+                .isEqualTo("hold");
         page.navigate("/calendar");
         AppliedFleet.delete("direct");
     }
