@@ -34,7 +34,7 @@ class PolicyInBrowserTest {
         fleet = new SampleFleet(HttpClient.newHttpClient(), SharedStack.token(SharedStack.CLI), "edited");
         fleet.put(PATCH, "", """
                 {"strategy": "CUMULATIVE", "clock": {"at": "2025-01-15T00:00:00Z", "factor": 1},
-                 "policy": {"slotsMax": 7, "approvalRequired": true}}""");
+                 "policy": {"slotsMax": 7, "approvalRequired": true, "rings": [{"name": "all", "sharePercent": 100}]}}""");
         fleet.put(PATCH, "/clusters", """
                 [{"cluster": "sql", "nodes": ["sql-1"]}]""");
         fleet.put(PATCH, "/machines", """
