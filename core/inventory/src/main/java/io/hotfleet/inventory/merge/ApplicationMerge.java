@@ -13,6 +13,7 @@ import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -38,7 +39,7 @@ final class ApplicationMerge {
 
     private final TreeMap<String, List<String>> nodes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final TreeMap<String, List<String>> members = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private final Map<String, String> applicationOf = new TreeMap<>();
+    private final Map<String, String> applicationOf = new HashMap<>();
     private final Map<String, Needs> needsOf = new TreeMap<>();
     private final Set<String> applicationLines = new TreeSet<>();
 
@@ -67,7 +68,11 @@ final class ApplicationMerge {
             members.keySet()
                     .removeIf(name ->
                             nodes.containsKey(name) || !lookup.find(name).isEmpty());
+        }
+        if (needsOf.values().stream().anyMatch(Needs::ofFleetFile)) {
             refuseFaultyChainsOfFleetFiles();
+        }
+        if (!needsOf.values().stream().allMatch(Needs::ofFleetFile)) {
             ignoreFaultyChainsOfTables();
         }
         return stated(/* withTables= */ true);

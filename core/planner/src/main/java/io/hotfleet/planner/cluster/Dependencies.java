@@ -168,6 +168,11 @@ public final class Dependencies {
         return machine >= 0 && relatedMachines.get(machine);
     }
 
+    /// Whether nothing but needs can relate it to machines outside its own cluster.
+    public boolean hasOnlyNeeds(int machine) {
+        return !ties.containsKey(machine) && !hosts.concerns(machine);
+    }
+
     public boolean hasUnit(int unit) {
         return unit >= 0 && relatedUnits.get(unit);
     }

@@ -103,6 +103,16 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return entries.isEmpty();
     }
 
+    /// False if it has no marks, or only those about reconnecting its application.
+    public boolean mayConcernUpdates() {
+        for (int i = 0; i < entries.size(); i++) {
+            if (!(entries.get(i) instanceof Interruption || entries.get(i) instanceof Mark.ReconnectScript)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// False if no mark is evidence against an update or a ruling, as on a machine whose update was superseded.
     public boolean mayConcernHealth() {
         return (kinds & ~HARMLESS) != 0;

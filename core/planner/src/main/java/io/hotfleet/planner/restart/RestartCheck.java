@@ -114,7 +114,7 @@ final class RestartCheck {
         if (found != null) {
             return found;
         }
-        found = amongRelated(member);
+        found = related.dependencies().hasOnlyNeeds(machine) ? null : amongRelated(member);
         for (Affected group : limitedGroups()) {
             found = Refusal.graver(
                     found,

@@ -30,7 +30,7 @@ public record Situation(
     /// Null if the machine has to be judged by itself.
     public static @Nullable Situation of(Node node, Member member, Entitlements entitlements, long minute) {
         Entitlement entitlement = entitlements.latest(node.machine(), minute);
-        if (!node.marks().isEmpty()
+        if (node.marks().mayConcernUpdates()
                 || node.failure() != null
                 || node.kb() == null
                 || !node.online()
