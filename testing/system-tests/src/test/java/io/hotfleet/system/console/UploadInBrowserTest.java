@@ -30,7 +30,7 @@ class UploadInBrowserTest {
     /// Ten servers took November's cumulative update, eight also lack VBS, and six cannot be hotpatched at all.
     private static final String FABRIKAM = """
             fleet: fabrikam
-            defaults: {product: windows-server-2025, edition: standard, cores: 16, kb: KB5131077, window: {afterPatchTuesday: 3d, start: "22:00", hours: 6, zone: Europe/Berlin}}
+            defaults: {hotpatching: enabled, product: windows-server-2025, edition: standard, cores: 16, kb: KB5131077, window: {afterPatchTuesday: 3d, start: "22:00", hours: 6, zone: Europe/Berlin}}
             clusters:
               - {name: hv, nodes: 4, witness: cloud, edition: datacenter, cores: 32, clusteredRoles: [{type: hyper-v, count: 40}], roles: [hyper-v]}
               - {name: sql, nodes: 2, witness: file-share, clusteredRoles: [{type: sql-ag, count: 2}]}
@@ -122,7 +122,7 @@ class UploadInBrowserTest {
                 .filter(one -> !one.path("survives").asBoolean(true)
                         && !one.path("pair").asBoolean()
                         && !one.path("auxiliary").asBoolean())
-                .map(one -> one.path("name").asText() + " stops "
+                .map(one -> one.path("name").asText().replace("domain-controllers", "Domain controllers") + " stops "
                         + one.at("/failure/text").asText())
                 .toList();
         String rehearsals = page.request().get("/downloads/rehearsals.csv").text();
