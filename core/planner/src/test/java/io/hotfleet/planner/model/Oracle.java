@@ -155,6 +155,7 @@ final class Oracle {
         checkTime(machine, command);
         check(!isExternal(), "there are no commands while another tool installs", machine);
         switch (command.action()) {
+            case RECONNECT -> check(false, "nobody reconnects in a fleet without needs", machine);
             case FIX ->
                 check(
                         machine.needsFix || world.requests.covers(command, RequestAction.RESTART),
