@@ -112,20 +112,18 @@ final class PlanTimeline {
                         "middle",
                         day.getDayOfWeek().getDisplayName(TextStyle.NARROW, Language.locale()));
             }
-            text(centre(column), TOP - 6, "middle", String.valueOf(day.getDayOfMonth()));
+            // A column of several nights is labelled where it begins, so that no later night seems to have that date.
+            int x = daysPerColumn == 1 ? centre(column) : left(column);
+            text(x, TOP - 6, "middle", String.valueOf(day.getDayOfMonth()));
             if (column == 0 || day.getDayOfMonth() <= daysPerColumn) {
-                text(
-                        centre(column),
-                        TOP - 40,
-                        "middle",
-                        day.getMonth().getDisplayName(TextStyle.SHORT, Language.locale()));
+                text(x, TOP - 40, "middle", day.getMonth().getDisplayName(TextStyle.SHORT, Language.locale()));
             }
         }
         for (YearMonth month = YearMonth.from(first);
                 column(PatchTuesday.of(month)) < columns;
                 month = month.plusMonths(1)) {
             if (!PatchTuesday.of(month).isBefore(first)) {
-                int x = left(column(PatchTuesday.of(month)));
+                int x = start(PatchTuesday.of(month));
                 svg.append("<line class='release' stroke-dasharray='4 3' x1='%1$s' x2='%1$s' y1='%2$s' y2='%3$s'/>"
                         .formatted(x, TOP, bottom + 6));
                 text(Math.min(x, WIDTH - 50), bottom + 19, "middle", "Patch Tuesday");
@@ -135,6 +133,10 @@ final class PlanTimeline {
 
     private int column(LocalDate day) {
         return (int) ChronoUnit.DAYS.between(first, day) / daysPerColumn;
+    }
+
+    private int start(LocalDate day) {
+        return LEFT + (int) ChronoUnit.DAYS.between(first, day) * (WIDTH - LEFT) / (columns * daysPerColumn);
     }
 
     private int left(int column) {
