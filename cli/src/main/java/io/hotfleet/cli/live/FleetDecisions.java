@@ -25,7 +25,7 @@ record FleetDecisions(LiveCommand command, FleetApi fleet, boolean alone) {
     }
 
     private Listing<AwaitedDecision> listing() {
-        return fleet.list("/decisions?alone=" + alone, AwaitedDecision.class);
+        return Listing.ofPage(fleet.get("/decisions?alone=" + alone), AwaitedDecision.class);
     }
 
     /// Returns the exit code, like the other methods that print.

@@ -141,14 +141,12 @@ public final class HoldCommand {
             if (letRingsContinue) {
                 throw Failure.badInput("--let-rings-continue does not apply to a freeze");
             }
-            if (until == null
-                    || !until.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}")
-                    || cluster != null
-                    || role != null
-                    || application != null
-                    || machine != null) {
+            if (cluster != null || role != null || application != null || machine != null) {
                 throw Failure.badInput(
-                        "--from needs the last day, such as --until 2027-01-06, and can be narrowed only by --ring");
+                        "--from makes a freeze, which covers the whole fleet or one --ring; omit --from to hold these machines from now on");
+            }
+            if (until == null || !until.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}")) {
+                throw Failure.badInput("--from needs the last day, such as --until 2027-01-06");
             }
             Policy policy = fleet.get("/policy", Policy.class);
             String name = freezeName(policy, arguments.getLast());

@@ -47,7 +47,7 @@ final class RequestText {
             printAffected("These guests go down with %s: %s", one.machine(), one.guests());
             printAffected("These servers are interrupted when %s restarts: %s", one.machine(), one.interrupted());
         }
-        if (request.restartedAgain() != null) {
+        if (request.restartedAgain() != null && !request.restartedAgain().isEmpty()) {
             Terminal.line("A request that is still running has already restarted these, and they would restart again: "
                     + String.join(", ", request.restartedAgain()));
         }

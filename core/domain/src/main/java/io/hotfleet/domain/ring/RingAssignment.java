@@ -3,6 +3,7 @@ package io.hotfleet.domain.ring;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.UpdateStep;
 import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -157,6 +158,7 @@ public final class RingAssignment {
     public List<Diagnostic> warnings() {
         List<Diagnostic> warnings = new ArrayList<>(named.unmatched);
         warnings.addAll(order.unmatched());
+        warnings.addAll(unmatchedRolesOfSteps());
         IntStream.range(0, rings.length)
                 .filter(unit -> rings[unit] < chosen[unit] || (isNamed(unit) && rings[unit] > chosen[unit]))
                 .boxed()
@@ -188,6 +190,25 @@ public final class RingAssignment {
             }
         });
         return warnings;
+    }
+
+    /// With a misspelt role, servers would be updated without their snapshot.
+    private List<Diagnostic> unmatchedRolesOfSteps() {
+        if (policy.allSteps().isEmpty()) {
+            return List.of();
+        }
+        List<String> present = units.stream()
+                .flatMap(unit -> Stream.concat(unit.roles(), unit.pilotRoles()))
+                .distinct()
+                .toList();
+        List<Diagnostic> found = new ArrayList<>();
+        for (UpdateStep step : policy.allSteps()) {
+            step.roles().stream()
+                    .filter(role -> !MachineRole.isAmong(role, present))
+                    .forEach(role -> found.add(
+                            Diagnostic.of(DiagnosticCode.PATTERN_UNMATCHED, role, "steps." + step.name() + ".roles")));
+        }
+        return found;
     }
 
     /// The stand-alone machines that the first ring names, and that the user has thus chosen to get untested updates.

@@ -6,6 +6,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.NamePatterns;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.fleet.UpdateStep;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +136,18 @@ class RingAssignmentTest {
         return IntStream.range(0, assignment.units().size())
                 .boxed()
                 .collect(Collectors.toMap(unit -> assignment.units().get(unit).name(), assignment::ring));
+    }
+
+    @Test
+    void roleOfAStepThatNoMachineHasIsAWarning() {
+        UpdateStep snapshot = new UpdateStep("snapshot", List.of("erp", "epr"), null, null, null);
+        List<RingUnit> units = List.of(unit("erp-1", "p", List.of("erp"), RingUnit.Takes.UNKNOWN));
+
+        assertThat(RingAssignment.of(units, Policy.DEFAULT.with(PolicySetting.STEPS, List.of(snapshot)), 1)
+                        .warnings())
+                .singleElement()
+                .satisfies(warning -> assertThat(warning.message())
+                        .isEqualTo("No machine or cluster matches epr in steps.snapshot.roles"));
     }
 
     private static List<RingUnit> servers(int count) {

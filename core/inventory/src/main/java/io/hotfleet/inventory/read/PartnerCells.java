@@ -149,7 +149,7 @@ public final class PartnerCells {
                 .addAll(members);
     }
 
-    /// People omit the prefix of a name, so `DC02` means `NF-DC02`.
+    /// People omit the prefix of a name, so `DC02` means `NF-DC02`, unless a server is called just that.
     private Set<String> servers(String word) {
         if (byShortName == null) {
             Map<String, Set<String>> index = new HashMap<>();
@@ -158,7 +158,10 @@ public final class PartnerCells {
                             .add(machine)));
             byShortName = index;
         }
-        return byShortName.getOrDefault(word.toLowerCase(Locale.ROOT), Set.of());
+        Set<String> found = byShortName.getOrDefault(word.toLowerCase(Locale.ROOT), Set.of());
+        Set<String> exact = new TreeSet<>(found);
+        exact.removeIf(machine -> !HostName.label(machine).equalsIgnoreCase(word));
+        return exact.isEmpty() ? found : exact;
     }
 
     private static Stream<String> shortNames(String machine) {

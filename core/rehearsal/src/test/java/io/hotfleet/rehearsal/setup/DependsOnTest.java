@@ -64,6 +64,15 @@ class DependsOnTest {
     }
 
     @Test
+    void nameWithoutItsPrefixMeansAServerOnlyIfNoneIsCalledJustThat() {
+        String table =
+                "Name,OS,Depends on\nSQL01,Win2022,\nTST-SQL01,Win2022,\nNF-FS01,Win2022,\nAPP01,Win2022,SQL01; FS01\n";
+
+        assertThat(applications(read(table, "needs=Depends on")).needsOf("APP01"))
+                .containsExactly("NF-FS01", "SQL01");
+    }
+
+    @Test
     void neededByNamesTheDependents() {
         String table = "Name,OS,Needed by\ndb1,Win2022,a; b\ndb2,Win2022,a\na,Win2022,\nb,Win2022,\n";
 

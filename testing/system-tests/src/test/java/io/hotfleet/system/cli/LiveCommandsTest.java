@@ -89,6 +89,7 @@ class LiveCommandsTest {
         assertThat(out("rollout", "status", FLEET)).contains("soaks of at most 2h; restarts at any time until");
         assertThat(out("rollout", "expedite", FLEET, "--cancel")).contains("is not expedited");
 
+        assertThat(out("rollout", "decide", FLEET)).contains("awaits no decision");
         out("rollout", "pause", FLEET, "--reason=one more look");
         assertThat(out("rollout", "status", FLEET))
                 .contains("paused (by " + System.getProperty("user.name") + "): one more look")
