@@ -18,7 +18,7 @@ class FeatureOrderTest {
             List.of("track"),
             List.of("planner"),
             List.of("fleet"),
-            List.of("agent"),
+            List.of("agent", "application", "step"),
             List.of("rollout"),
             List.of("offered"),
             List.of("health", "inventory"),

@@ -211,6 +211,10 @@ class MessageTest extends LiveTest {
 
         assertThat(mail()).isEmpty();
         assertThat(problemKinds()).doesNotContain("NOT_SCHEDULED");
+
+        // Until this look, the instance stands in for the leader, and would take the deliveries of later tests.
+        unscheduled.look();
+        assertThat(unscheduled.latest()).map(Object::toString).doesNotContain(fleet.id());
     }
 
     /// Often enough for the grace after a start to end.

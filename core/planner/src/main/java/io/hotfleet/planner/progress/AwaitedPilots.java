@@ -97,7 +97,7 @@ final class AwaitedPilots {
     }
 
     /// Empty unless each of them awaits a decision. If one has stayed down after an update, any trouble of the others
-    // counts.
+    /// counts.
     private Optional<FirstCause> ofAll(List<Member> pilots) {
         List<Member> lookedAt = pilots.subList(0, Math.min(pilots.size(), LOOKED_AT_MAX));
         Optional<FirstCause> harm =
