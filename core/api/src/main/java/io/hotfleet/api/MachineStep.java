@@ -41,6 +41,14 @@ public record MachineStep(
         CLOSED
     }
 
+    public boolean awaitsAnswer() {
+        return state == StepState.OFFERED;
+    }
+
+    public boolean owesAfterwards() {
+        return state == StepState.OWED;
+    }
+
     /// @param result `done`, `failed`, `not-yet`, `unanswered` or `skipped`
     /// @param note of a skip, who asked for it
     @Schema(name = "MachineStepAnswer")
