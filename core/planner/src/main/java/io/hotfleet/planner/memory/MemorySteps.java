@@ -1,7 +1,6 @@
 package io.hotfleet.planner.memory;
 
 import io.hotfleet.planner.machine.StepRun;
-import io.hotfleet.planner.state.RestoreStore;
 import io.hotfleet.planner.state.StepStore;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package io.hotfleet.planner.outage;
 
-import io.hotfleet.domain.time.Minutes;
 import java.time.Duration;
 import java.util.Set;
 
