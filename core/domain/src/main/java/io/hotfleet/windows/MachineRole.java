@@ -83,8 +83,11 @@ public final class MachineRole {
     /// The name under which the role counts. A role of the user's own is in lower case, with `-` between its words.
     public static String named(String told) {
         String known = DECIDING.contains(told) ? told : SPELLINGS.get(letters(told));
+        if (known != null) {
+            return known;
+        }
         String lower = Normalizer.normalize(told.replace('İ', 'i').toLowerCase(Locale.ROOT), Normalizer.Form.NFC);
-        return known != null ? known : SPACING.matcher(lower).replaceAll("-").replaceAll("^-|-$", "");
+        return SPACING.matcher(lower).replaceAll("-").replaceAll("^-|-$", "");
     }
 
     /// The [#named] role, and any that it implies.

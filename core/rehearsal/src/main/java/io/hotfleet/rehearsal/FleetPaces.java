@@ -11,7 +11,6 @@ import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import java.time.YearMonth;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -47,6 +46,6 @@ public final class FleetPaces {
     /// @param outOfTime ends the plan early, which leaves the option without figures
     public PaceOption option(Pace pace, BooleanSupplier outOfTime) {
         return comparison.option(
-                pace, MonthPlan.fleet(prepared), (fleet, scope) -> RunAhead.planNew(fleet, scope, Set.of(), outOfTime));
+                pace, MonthPlan.fleet(prepared), (fleet, scope) -> RunAhead.plan(fleet, scope, outOfTime));
     }
 }

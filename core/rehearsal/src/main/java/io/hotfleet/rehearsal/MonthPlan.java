@@ -20,6 +20,7 @@ import io.hotfleet.planner.topology.StatedCluster;
 import io.hotfleet.planner.topology.WitnessSource;
 import io.hotfleet.rehearsal.simulation.PlannerInput;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -50,14 +51,17 @@ public final class MonthPlan {
         files.clusters().stream()
                 .filter(cluster -> hasShareWithoutServer(cluster, files))
                 .forEach(cluster -> forgetWitnessHost(fleet, cluster));
-        return RunAhead.planNew(fleet, new PlanScope.Through(month), PlannerInput.restartingSoftly(files), outOfTime)
-                .with(assumedFacts(files))
-                .with(assumedWitnesses(files))
-                .with(files.events().isEmpty() ? List.of() : List.of(Diagnostic.of(DiagnosticCode.PLAN_EVENTS_IGNORED)))
-                .with(prepared.warnings().stream()
-                        .filter(warning -> warning.code() == DiagnosticCode.RELEASE_UNUSED)
-                        .toList())
-                .with(Assessment.sorted(prepared.input().assessment().diagnostics()))
+        List<Diagnostic> aboutFiles = new ArrayList<>(assumedFacts(files));
+        aboutFiles.addAll(assumedWitnesses(files));
+        if (!files.events().isEmpty()) {
+            aboutFiles.add(Diagnostic.of(DiagnosticCode.PLAN_EVENTS_IGNORED));
+        }
+        prepared.warnings().stream()
+                .filter(warning -> warning.code() == DiagnosticCode.RELEASE_UNUSED)
+                .forEach(aboutFiles::add);
+        aboutFiles.addAll(Assessment.sorted(prepared.input().assessment().diagnostics()));
+        return RunAhead.plan(fleet, new PlanScope.Through(month), PlannerInput.restartingSoftly(files), outOfTime)
+                .with(aboutFiles)
                 .withPatchGroups(TableFindings.of(files.statedPolicy().tables()));
     }
 

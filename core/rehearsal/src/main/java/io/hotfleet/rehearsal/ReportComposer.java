@@ -118,7 +118,7 @@ final class ReportComposer {
             return Optional.empty();
         }
         PlanScope first = new PlanScope.Through(plan.terms().period().from());
-        return RunAhead.planNew(MonthPlan.fleet(plan), first).days().stream()
+        return RunAhead.plan(MonthPlan.fleet(plan), first, () -> false).days().stream()
                 .flatMap(days -> Stream.ofNullable(days.pace()))
                 .map(FleetProblem.Text::message)
                 .findFirst();

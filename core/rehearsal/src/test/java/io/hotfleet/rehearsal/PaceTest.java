@@ -234,7 +234,7 @@ class PaceTest {
         InMemoryLiveFleet fleet =
                 MonthPlan.fleet(MonthPlan.prepare(fleet(file), JANUARY, FleetRings.DEFAULT_SEED, VENDOR, List.of()));
         fleet.setPolicy(paces(file).policy(Pace.PROMPT));
-        return RunAhead.planNew(fleet, new PlanScope.Through(JANUARY.plusMonths(11)));
+        return RunAhead.plan(fleet, new PlanScope.Through(JANUARY.plusMonths(11)), () -> false);
     }
 
     @Test

@@ -222,11 +222,11 @@ public final class RolloutController {
         FleetMemory memory = before != null && before.term() == term ? before.memory() : new FleetMemory();
         if (StepTables.end(fleet).isPresent()) {
             // A scenario's rounds belong to its steps.
-            return new Turn(List.of(), RoundResult.NOTHING, memory, true);
+            return new Turn(List.of(), RoundResult.NOTHING, memory, true, false);
         }
         if (entering.goesOn(fleet.fleet(), fleet.row().machines())) {
             schedule.repeat(id);
-            return new Turn(List.of(), RoundResult.NOTHING, memory, true);
+            return new Turn(List.of(), RoundResult.NOTHING, memory, true, false);
         }
         LiveContext in = PostgresLiveState.context(fleet, fleet.known());
         new Restore(fleet.holds(), in.minute()).settle();

@@ -38,10 +38,15 @@ public record KnownIssue(
     }
     /// By roles alone: a machine's build is not told here.
     public boolean concerns(Set<String> machineRoles) {
-        return roles.isEmpty()
-                || roles.stream()
-                        .anyMatch(
-                                role -> machineRoles.contains(role) || machineRoles.contains(MachineRole.named(role)));
+        if (roles.isEmpty() || machineRoles.isEmpty()) {
+            return roles.isEmpty();
+        }
+        for (String role : roles) {
+            if (machineRoles.contains(role) || machineRoles.contains(MachineRole.named(role))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// As a person says it, with the places where the cure is to be had if these are not all.

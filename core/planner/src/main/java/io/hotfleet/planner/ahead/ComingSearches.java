@@ -39,11 +39,9 @@ final class ComingSearches {
                 .toList();
     }
 
-    /// Returns whether any machine will search.
-    boolean schedule(VirtualTime time) {
+    void schedule(VirtualTime time) {
         LiveContext in = fleet.context();
         Map<String, List<Member>> byProduct = inDoubt.stream().collect(Collectors.groupingBy(Member::product));
-        boolean searches = false;
         for (Map.Entry<String, List<Member>> product : byProduct.entrySet()) {
             for (Offer offer : in.plan().offers(product.getKey())) {
                 if (offer instanceof Offer.Regular month
@@ -57,11 +55,9 @@ final class ComingSearches {
                             () -> search(
                                     product.getValue(),
                                     month.cumulative().release().kb()));
-                    searches = true;
                 }
             }
         }
-        return searches;
     }
 
     /// Empty unless a machine's planned restart rests on that assumption.

@@ -52,7 +52,6 @@ public final class RunAhead {
     private final ComingOffers others;
     private final ComingSearches searches;
     private final Map<Integer, String> installed = new HashMap<>();
-    private boolean hasQuietMinutes;
 
     /// @param month the last one that is planned
     /// @param until the minute before which everything is decided
@@ -65,8 +64,7 @@ public final class RunAhead {
             PlannedOutages outages,
             DeadlineWatch deadlines) {}
 
-    private RunAhead(InMemoryLiveFleet fleet, boolean isNew, Set<String> restartingSoftly) {
-        this.hasQuietMinutes = isNew;
+    private RunAhead(InMemoryLiveFleet fleet, Set<String> restartingSoftly) {
         this.time = new VirtualTime(fleet);
         this.fleet = fleet;
         this.start = fleet.context();
@@ -89,31 +87,26 @@ public final class RunAhead {
     /// @param fleet is used up: a [StateCopy], or a new fleet without heartbeats
     /// @param outOfTime ends the plan early, with a warning
     public static UpdatePlan plan(InMemoryLiveFleet fleet, PlanScope scope, BooleanSupplier outOfTime) {
-        return new RunAhead(fleet, false, Set.of()).plan(scope, outOfTime);
+        return plan(fleet, scope, Set.of(), outOfTime);
+    }
+
+    /// @param restartingSoftly see [WorkDurations]
+    public static UpdatePlan plan(
+            InMemoryLiveFleet fleet, PlanScope scope, Set<String> restartingSoftly, BooleanSupplier outOfTime) {
+        return new RunAhead(fleet, restartingSoftly).plan(scope, outOfTime);
     }
 
     /// The same without the warnings and the pace, which a comparison of two plans does not read.
     static UpdatePlan schedule(InMemoryLiveFleet fleet, PlanScope scope, BooleanSupplier outOfTime) {
-        RunAhead ahead = new RunAhead(fleet, false, Set.of());
+        RunAhead ahead = new RunAhead(fleet, Set.of());
         ahead.resume();
         return ahead.toPlan(ahead.run(scope, outOfTime), List.of(), List.of());
     }
 
     /// A [#schedule] of a paused fleet that stays paused.
     static UpdatePlan scheduleWithPause(InMemoryLiveFleet fleet, PlanScope scope, BooleanSupplier outOfTime) {
-        RunAhead ahead = new RunAhead(fleet, false, Set.of());
+        RunAhead ahead = new RunAhead(fleet, Set.of());
         return ahead.toPlan(ahead.run(scope, outOfTime), List.of(), List.of());
-    }
-
-    /// The same plan in less time, for a fleet that has no holds, slots, requests, failures or unseen machines.
-    public static UpdatePlan planNew(InMemoryLiveFleet fleet, PlanScope scope) {
-        return planNew(fleet, scope, Set.of(), () -> false);
-    }
-
-    /// @param restartingSoftly see [WorkDurations]
-    public static UpdatePlan planNew(
-            InMemoryLiveFleet fleet, PlanScope scope, Set<String> restartingSoftly, BooleanSupplier outOfTime) {
-        return new RunAhead(fleet, true, restartingSoftly).plan(scope, outOfTime);
     }
 
     private UpdatePlan plan(PlanScope scope, BooleanSupplier outOfTime) {
@@ -249,8 +242,6 @@ public final class RunAhead {
                 forecast ? plan.published().overlaid(expected(last)) : plan.published());
         others.expect(last);
         if (!others.minutes().isEmpty()) {
-            // Only whole rounds decide about other updates.
-            hasQuietMinutes = false;
             others.publish(start.minute());
         }
         if (start.policy().needsApproval()) {
@@ -277,10 +268,7 @@ public final class RunAhead {
 
     /// Returns the minute before which everything is decided.
     private long runUntil(long horizon, BooleanSupplier outOfTime, DeadlineWatch deadlines) {
-        boolean hasSearches = searches.schedule(time);
-        if (hasQuietMinutes && !hasSearches) {
-            time.shortenQuietMinutes(unused -> {});
-        }
+        searches.schedule(time);
         others.minutes().forEach(minute -> time.changeAt(minute, () -> others.publish(minute)));
         time.observe(deadlines);
         time.runUntil(horizon, site::receive, outOfTime);

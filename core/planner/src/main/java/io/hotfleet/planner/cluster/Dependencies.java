@@ -196,9 +196,9 @@ public final class Dependencies {
     /// The units that are updated before this machine: one list for each entry of the order, which all its machines
     /// share.
     public List<List<Integer>> firsts(int machine) {
-        return !hasMachine(machine)
-                ? List.of()
-                : ties(machine, Relation.FIRST).map(Tie::units).toList();
+        return ties.containsKey(machine)
+                ? ties(machine, Relation.FIRST).map(Tie::units).toList()
+                : List.of();
     }
 
     public boolean hasOrder() {
@@ -322,7 +322,7 @@ public final class Dependencies {
     /// The units whose state decides whether a machine of this unit may restart.
     public Set<Integer> unitsBeside(int machine, int unit) {
         Set<Integer> found = hosts.withNeighbours(List.of(unit));
-        needs.unitsBeside(machine).forEach(found::add);
+        needs.forUnitsBeside(machine, found::add);
         ties.getOrDefault(machine, List.of()).forEach(tie -> found.addAll(tie.units()));
         for (Service service : hasMachine(machine) ? serviceMap.servicesOf(machine) : List.<Service>of()) {
             service.participants().forEach(place -> found.add(place.unit()));

@@ -3,6 +3,7 @@ package io.hotfleet.planner.cluster;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,8 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -238,22 +238,23 @@ public final class Needs {
         if (!hasInterruptions()) {
             return units;
         }
-        Set<Integer> found = new HashSet<>(units);
+        BitSet found = new BitSet();
         for (int unit : units) {
-            concernedOfUnit.getOrDefault(unit, List.of()).forEach(machine -> unitsBeside(machine)
-                    .forEach(found::add));
+            found.set(unit);
+            for (int machine : concernedOfUnit.getOrDefault(unit, List.of())) {
+                forUnitsBeside(machine, found::set);
+            }
         }
-        return found;
+        return found.stream().boxed().toList();
     }
 
-    /// The units of the machines that interrupt this one, and of those that it interrupts.
-    public IntStream unitsBeside(int machine) {
-        if (!interrupted.containsKey(machine) && !interrupters.containsKey(machine)) {
-            return IntStream.empty();
+    /// Visits the units of the machines that interrupt this one, and of those that it interrupts.
+    public void forUnitsBeside(int machine, IntConsumer visitor) {
+        for (Place other : interrupters(machine)) {
+            visitor.accept(other.unit());
         }
-        return Stream.concat(
-                        interrupters(machine).stream(),
-                        interruptedBy(machine).stream().map(Interrupted::server))
-                .mapToInt(Place::unit);
+        for (Interrupted other : interruptedBy(machine)) {
+            visitor.accept(other.server().unit());
+        }
     }
 }

@@ -24,6 +24,8 @@ import io.hotfleet.planner.wait.Decision.Wait;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +62,7 @@ final class WorkTiming {
     private final WindowCache windows = new WindowCache();
     private final FreezeCalendar freezes;
     private final FreezeExceptions exceptions;
-    private @Nullable NextOffer last;
+    private final List<NextOffer> nextOffers = new ArrayList<>();
 
     /// The answer for every minute from `after` until `at`. Most units of a round ask the same.
     private record NextOffer(String product, int ring, long after, long at) {}
@@ -320,15 +322,16 @@ final class WorkTiming {
     }
 
     private long nextOffer(String product, int ring, long minute) {
-        if (last != null
-                && last.ring == ring
-                && minute >= last.after
-                && minute < last.at
-                && last.product.equals(product)) {
-            return last.at;
+        for (NextOffer known : nextOffers) {
+            if (known.ring == ring && minute >= known.after && minute < known.at && known.product.equals(product)) {
+                return known.at;
+            }
         }
         long at = selector.nextOffer(product, ring, minute);
-        last = selector.ringGate().isFixed() ? new NextOffer(product, ring, minute, at) : null;
+        if (selector.ringGate().isFixed()) {
+            nextOffers.removeIf(known -> known.ring == ring && known.product.equals(product));
+            nextOffers.add(new NextOffer(product, ring, minute, at));
+        }
         return at;
     }
 

@@ -85,7 +85,7 @@ public final class ReportApplier {
     }
 
     /// What the unit learns of a report that its machine's node has in it already.
-    public UnitSnapshot unit(UnitSnapshot now, Command answered, NodeReport report) {
+    private UnitSnapshot unit(UnitSnapshot now, Command answered, NodeReport report) {
         return unit(now, answered, report, false);
     }
 

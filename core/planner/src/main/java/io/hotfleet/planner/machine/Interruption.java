@@ -2,6 +2,7 @@ package io.hotfleet.planner.machine;
 
 import io.hotfleet.domain.time.Minutes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
@@ -83,12 +84,16 @@ public record Interruption(State state, int cause, int needed, long since, long 
 
     /// The machine's marks of this kind, the oldest first.
     public static List<Interruption> among(Marks marks) {
-        return marks.first(Interruption.class) == null
-                ? List.of()
-                : marks.entries().stream()
-                        .filter(Interruption.class::isInstance)
-                        .map(Interruption.class::cast)
-                        .toList();
+        if (marks.first(Interruption.class) == null) {
+            return List.of();
+        }
+        List<Interruption> found = new ArrayList<>(2);
+        for (Mark mark : marks.entries()) {
+            if (mark instanceof Interruption one) {
+                found.add(one);
+            }
+        }
+        return found;
     }
 
     public static boolean anyIs(State state, Marks marks) {
@@ -98,6 +103,10 @@ public record Interruption(State state, int cause, int needed, long since, long 
             }
         }
         return false;
+    }
+
+    public static boolean anyIsPending(Marks marks) {
+        return anyIs(State.WAITING, marks) || anyIs(State.OWED, marks);
     }
 
     /// The marks with each of this kind replaced by the result of a function.

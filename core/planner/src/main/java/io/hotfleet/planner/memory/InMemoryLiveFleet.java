@@ -70,6 +70,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A live fleet without a database, in virtual time. It has the operations of patch-service and runs the same engine;
@@ -89,6 +90,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     private FleetMemory memory;
     private Instant now;
     private int entitled;
+    private boolean hasOldWaits;
     private BooleanSupplier outOfTime = () -> false;
     private int unitsPerRound = WorkingSet.UNITS_MAX;
 
@@ -303,13 +305,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     /// @param uninstalls what the agent can remove
     /// @throws ReportRefused if the report contradicts the commands or the catalogue
     public boolean report(NodeReport report, Uninstalls uninstalls) {
-        Node node = node(member(report.machine()).number());
-        if (report.seq() <= node.seq()) {
-            OvertakenReports.outage(report, node, Minutes.of(now)).ifPresent(state::saveOvertaken);
-            return false;
-        }
-        take(report, uninstalls);
-        return true;
+        return take(report, uninstalls).isPresent();
     }
 
     /// For an agent that removes either every update or none.
@@ -322,9 +318,14 @@ public final class InMemoryLiveFleet implements FleetTransaction {
         state.withdrawals().progressed(command.id());
     }
 
-    AppliedReport take(NodeReport report, Uninstalls uninstalls) {
+    /// Empty for a report that is not newer than the machine's last one.
+    Optional<AppliedReport> take(NodeReport report, Uninstalls uninstalls) {
         Member member = member(report.machine());
         Node node = node(report.machine());
+        if (report.seq() <= node.seq()) {
+            OvertakenReports.outage(report, node, Minutes.of(now)).ifPresent(state::saveOvertaken);
+            return Optional.empty();
+        }
         MemoryRestore restore = state.restraints().restore();
         ReportIntake.Sender sender = new ReportIntake.Sender(
                 member,
@@ -340,7 +341,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
             restore.reported(member.number());
         }
         state.saveReport(taken.applied(), now);
-        return taken.applied();
+        return Optional.of(taken.applied());
     }
 
     /// The open commands with an id above this one. Like patch-service, it omits those that a late report has made
@@ -368,19 +369,38 @@ public final class InMemoryLiveFleet implements FleetTransaction {
 
     /// Call it again while the result has more to do, and once more for the rollouts to count what was decided.
     public FleetRound.Turn round() {
+        hasOldWaits = false;
         new Restore(holds(), minute()).settle();
         return new FleetRound(context(), memory, unitsPerRound).run(TICK);
     }
 
     /// Runs rounds until nothing more happens at this time. Returns the new commands, which count as started.
     public List<Command> settle() {
-        List<Command> commands = decide();
+        List<Command> commands = decide(turn -> true);
         commands.forEach(this::start);
         return commands;
     }
 
-    /// The same for agents that start the commands themselves.
+    /// The same for agents that start the commands themselves. It omits a round that could change no decision, so the
+    /// wait that a running rollout shows can be out of date until [#renewWaits].
     List<Command> decide() {
+        return decide(this::needsRoundAfter);
+    }
+
+    /// See [FleetRound#isNeededAfter].
+    public boolean needsRoundAfter(FleetRound.Turn last) {
+        hasOldWaits = !new FleetRound(context(), memory).isNeededAfter(last);
+        return !hasOldWaits;
+    }
+
+    /// Runs the round that [#decide] has omitted, unless something has happened since.
+    void renewWaits() {
+        if (hasOldWaits && state.firstDue() > minute()) {
+            round();
+        }
+    }
+
+    private List<Command> decide(Predicate<FleetRound.Turn> mayContinue) {
         List<Command> commands = new ArrayList<>();
         AtomicInteger rounds = new AtomicInteger();
         FleetRound.settle(() -> {
@@ -389,7 +409,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
             }
             FleetRound.Turn turn = round();
             commands.addAll(turn.result().commands());
-            return Optional.of(turn);
+            return Optional.of(turn).filter(mayContinue);
         });
         commands.removeIf(command -> !isOpen(command));
         return commands;
@@ -404,19 +424,6 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     /// The leader's sweep would be due in every round of a simulation, and would hide a unit that was not woken.
     void stopSweep() {
         memory = FleetMemory.withoutSweep();
-    }
-
-    /// The same without deciding any unit.
-    void advanceRollouts() {
-        FleetRound.Turn turn;
-        do {
-            turn = new FleetRound(context(), memory).advanceRollouts();
-        } while (turn.result().more() || !turn.events().isEmpty());
-    }
-
-    /// Notes a change of a unit outside a round.
-    void recount(int unit) {
-        memory.changed(unit);
     }
 
     /// See [NextChange#minute].

@@ -80,21 +80,6 @@ final class MemoryCommands implements Withdrawals {
         withdrawnByUnit.computeIfAbsent(unit, unused -> new ArrayList<>()).add(row);
     }
 
-    boolean hasAny(Predicate<Command> which) {
-        for (Row row : open.values()) {
-            if (which.test(row.command)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    void addStarted(int unit, Command command) {
-        Row row = new Row(unit, command);
-        row.progressed = true;
-        open.put(command.id(), row);
-    }
-
     boolean isStarted(int unit, long id) {
         Row row = open.get(id);
         return row == null || row.progressed || slots.of(unit) != null;

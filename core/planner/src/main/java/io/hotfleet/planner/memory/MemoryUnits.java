@@ -124,11 +124,6 @@ final class MemoryUnits {
         return found.subList(0, Math.min(limit, found.size()));
     }
 
-    /// The first unit from this number on that is due by a minute; Integer.MAX_VALUE if there is none.
-    int nextDue(int from, long minute) {
-        return due.next(from, minute + 1);
-    }
-
     long firstDue() {
         return due.minimum();
     }

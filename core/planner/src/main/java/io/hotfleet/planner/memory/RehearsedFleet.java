@@ -44,7 +44,7 @@ public final class RehearsedFleet {
         this.clusters = new ClusterState[model.topology().lastUnit() + 1];
         this.totals = new RunningTotals(model.plan(), model.topology(), nodes, clusters);
         this.time = new VirtualTime(fleet);
-        time.shortenQuietMinutes(totals::add);
+        time.keepHistory(totals::add);
     }
 
     public VirtualTime time() {

@@ -8,11 +8,9 @@ import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.OtherOffer;
 import io.hotfleet.planner.machine.Uninstalls;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -31,8 +29,7 @@ public final class VirtualTime {
 
     private final InMemoryLiveFleet fleet;
     private final NavigableMap<Long, Deque<Runnable>> agenda = new TreeMap<>();
-    private final List<NodeReport> reports = new ArrayList<>();
-    private Optional<QuietMinutes> quiet = Optional.empty();
+    private Consumer<AppliedReport> history = applied -> {};
     private Observer observer = new Observer() {};
     private long minute;
     private long due;
@@ -76,11 +73,9 @@ public final class VirtualTime {
         fleet.stopSweep();
     }
 
-    /// Uses [QuietMinutes] from now on. The fleet must have no holds, slots, requests, failures or unseen machines.
-    ///
-    /// @param history receives every report
-    public void shortenQuietMinutes(Consumer<AppliedReport> history) {
-        quiet = Optional.of(new QuietMinutes(fleet, history));
+    /// Passes on every report that the fleet has taken.
+    void keepHistory(Consumer<AppliedReport> next) {
+        history = next;
     }
 
     public void observe(Observer next) {
@@ -102,39 +97,29 @@ public final class VirtualTime {
                 .add(step);
     }
 
-    /// For a step that reads or changes the fleet. Whole rounds follow it.
+    /// For a step that reads or changes the fleet. A round follows it.
     public void changeAt(long when, Runnable step) {
         at(when, Turn.EVENT, () -> {
-            current();
+            wake();
             step.run();
         });
     }
 
-    /// The fleet with all reports so far, for a change that whole rounds then follow.
+    /// The fleet in the present minute, for a change that a round then follows.
     public InMemoryLiveFleet current() {
         wake();
-        quiet.ifPresent(minutes -> {
-            minutes.take(reports);
-            minutes.disturb(minute);
-        });
-        reports.clear();
         return fleet;
     }
 
     /// Replaces the other updates that the machine is offered.
     public void offer(int machine, List<OtherOffer> offers) {
         current().offer(machine, offers);
-        quiet.ifPresent(minutes -> minutes.note(fleet.node(machine)));
     }
 
     public void report(NodeReport report) {
-        wake();
-        if (quiet.isPresent()) {
-            reports.add(report);
-        } else {
-            Node node = fleet.node(report.machine());
-            fleet.report(report, node.seq() == 0 ? Uninstalls.ANY_UPDATE : node.uninstalls());
-        }
+        Node node = current().node(report.machine());
+        fleet.take(report, node.seq() == 0 ? Uninstalls.ANY_UPDATE : node.uninstalls())
+                .ifPresent(history);
     }
 
     /// The next minute in which something happens; or NEVER.
@@ -161,6 +146,7 @@ public final class VirtualTime {
                 due = Math.max(due, minute + 1);
             }
         }
+        fleet.renewWaits();
         isAwake = false;
     }
 
@@ -188,16 +174,9 @@ public final class VirtualTime {
     private List<Command> settle() {
         wake();
         observer.beforeRounds();
-        List<Command> commands;
-        if (quiet.isPresent()) {
-            commands = quiet.get().settle(minute, reports, observer::afterRounds);
-            reports.clear();
-            due = quiet.get().nextDue();
-        } else {
-            commands = fleet.decide();
-            observer.afterRounds();
-            due = fleet.nextDue();
-        }
+        List<Command> commands = fleet.decide();
+        observer.afterRounds();
+        due = fleet.nextDue();
         return commands;
     }
 }

@@ -44,8 +44,8 @@ public final class FleetPlan {
     private final Map<String, long[]> newestChoices = new HashMap<>();
     private final Map<String, Offer> byRollout = new HashMap<>();
     private final Map<String, Map<String, Offer>> byKb = new HashMap<>();
-    private final Map<String, List<KnownIssue>> issuesByKb = new HashMap<>();
-    private final Map<String, List<KnownIssue>> issuesByFix = new HashMap<>();
+    private final Map<String, Map<String, List<KnownIssue>>> issuesByKb = new HashMap<>();
+    private final Map<String, Map<String, List<KnownIssue>>> issuesByFix = new HashMap<>();
     private final long start;
     private final long periodEnd;
     private final long[] monthEnds;
@@ -87,12 +87,16 @@ public final class FleetPlan {
     }
 
     private void index(KnownIssue issue) {
-        issuesByKb.computeIfAbsent(issue.kb(), absent -> new ArrayList<>()).add(issue);
+        index(issuesByKb, issue.kb(), issue);
         if (definition.policy().avoidsKnownIssues() && issue.isConfirmedForRoles()) {
-            issue.fixedBy().forEach(fix -> issuesByFix
-                    .computeIfAbsent(fix, absent -> new ArrayList<>())
-                    .add(issue));
+            issue.fixedBy().forEach(fix -> index(issuesByFix, fix, issue));
         }
+    }
+
+    private static void index(Map<String, Map<String, List<KnownIssue>>> byKb, String kb, KnownIssue issue) {
+        byKb.computeIfAbsent(kb, absent -> new HashMap<>())
+                .computeIfAbsent(issue.product(), absent -> new ArrayList<>())
+                .add(issue);
     }
 
     public List<KnownIssue> issuesOf(String product, String kb) {
@@ -104,12 +108,8 @@ public final class FleetPlan {
         return ofProduct(issuesByFix.get(kb), product);
     }
 
-    private static List<KnownIssue> ofProduct(List<KnownIssue> issues, String product) {
-        return issues == null
-                ? List.of()
-                : issues.stream()
-                        .filter(issue -> issue.product().equals(product))
-                        .toList();
+    private static List<KnownIssue> ofProduct(Map<String, List<KnownIssue>> issues, String product) {
+        return issues == null ? List.of() : issues.getOrDefault(product, List.of());
     }
 
     static long minute(Release release) {

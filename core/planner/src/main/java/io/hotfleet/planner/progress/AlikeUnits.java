@@ -7,6 +7,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.selection.Situation;
 import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -15,7 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Remembers the tallies of untroubled units, which are equal for equal rings and [Situation]s.
+/// Remembers the tallies of untroubled units, which are equal for equal rings and [Situation]s. A wait for a
+/// related machine is no trouble, but such units have tallies of their own.
 @NullMarked
 final class AlikeUnits {
     private static final int KINDS_MAX = 10_000;
@@ -65,7 +67,7 @@ final class AlikeUnits {
     /// The unit's tallies in the order of the rollouts, for the caller to fill in; null if the unit is troubled.
     RolloutProgress.@Nullable Ring @Nullable [] of(UnitReader reader, UnitReader.Facts facts, int rollouts) {
         // A block holds a unit only while it has no command.
-        if (facts.held() != null
+        if ((facts.held() != null && !facts.awaitsTurn())
                 || (facts.snapshot().state().open() != null
                         && !reader.plan().blocks().isEmpty())) {
             return null;
@@ -90,6 +92,9 @@ final class AlikeUnits {
             unchanged.set(node.machine(), alone.equals(seen[node.machine()]));
             seen[node.machine()] = alone;
             kind = i == 0 ? alone : kind.then(alone);
+        }
+        if (facts.awaitsTurn()) {
+            kind = kind.then(WaitCode.RELATED_MACHINE);
         }
         if (kind.tallies.length == 0) {
             kind.tallies = new RolloutProgress.Ring[rollouts];

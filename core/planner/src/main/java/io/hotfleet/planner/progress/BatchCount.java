@@ -77,8 +77,10 @@ public final class BatchCount {
                 && policy.installer() != Policy.Installer.EXTERNAL;
     }
 
+    /// For a unit with a pending machine. The stage is derived last, because that costs most.
     private static boolean lags(UnitProgress unit) {
         return (unit.facts().snapshot().hasMarks() || unit.rollout().rings().expedite() != null)
+                && unit.members().stream().anyMatch(member -> new Blame(unit, member).lags())
                 && unit.members().stream()
                         .allMatch(member ->
                                 unit.stage(member) != UnitProgress.Stage.PENDING || new Blame(unit, member).lags());

@@ -166,7 +166,7 @@ public final class RolloutCount {
             firstWait = null;
         }
         illnessByRing.clear();
-        return now.heldUnits() > 0
+        return (now.heldUnits() > 0 && !unit.facts().awaitsTurn())
                         || unit.rollout().state().undoes()
                         || unit.rollout().rings().expedites() != null
                 ? null
@@ -404,10 +404,7 @@ public final class RolloutCount {
             Message reason = RolloutReason.BATCH_SOAK.of(state.batches(), policy.ringName(state.open() - 1));
             return new Verdict(Waiting.until(WaitCode.SOAK, reason, state.batchSoakEnds(policy)), stop, null);
         }
-        Ring open = progress.first(state.open()).plus(batches.closed(state), -1);
-        for (RingState late : state.ofPassed()) {
-            open = open.plus(batches.closed(late), -1);
-        }
+        Ring open = ofOpenBatches(state);
         Waiting waiting = waiting(reader, rollout);
         if (waiting.equals(Waiting.NEXT_ROUND) && new HealthGate(reader.in()).isOverdue()) {
             waiting = new Waiting(HealthGate.OVERDUE.code(), HealthGate.OVERDUE.message(), null);
@@ -417,6 +414,24 @@ public final class RolloutCount {
                 && (open.heldUnits() == open.openUnits() || areOthersSpared(rollout))
                 && !waiting.code().has(WaitCode.Trait.AWAITS_OUTCOME);
         return new Verdict(waiting, stop, held ? firstOf(waiting.message(), open.heldUnits()) : null);
+    }
+
+    private Ring ofOpenBatches(RingState state) {
+        Ring open = progress().first(state.open()).plus(batches.closed(state), -1);
+        for (RingState late : state.ofPassed()) {
+            open = open.plus(batches.closed(late), -1);
+        }
+        return open;
+    }
+
+    /// Whether the waits of its units may make the rollout a held one.
+    public boolean mayBeHeldByUnits(Rollout rollout) {
+        Ring open = ofOpenBatches(rollout.rings());
+        boolean isOrdinary =
+                rollout.rings().expedite() == null && rollout.rings().passed().isEmpty();
+        return isOrdinary
+                ? open.heldUnits() > 0 && open.heldUnits() == open.openUnits()
+                : progress().total().heldUnits() > 0;
     }
 
     /// Whether the open units that are not held only have spared restarts. Those rank behind all others.

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.progress;
 
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.Offer;
@@ -32,6 +33,8 @@ public final class RolloutCounts {
     private final AlikeUnits alike = new AlikeUnits();
     private final BitSet troubled = new BitSet();
     private final BitSet heldOrBusy = new BitSet();
+    private final BitSet usual = new BitSet();
+    private boolean hasNews;
     private Basis basis;
     private int generation;
 
@@ -128,6 +131,23 @@ public final class RolloutCounts {
         }
     }
 
+    /// Counts the changed units for the rollouts of the last count. Returns false if all of them are untroubled and
+    /// have the same updates to install as before, so that at most their commands and turns have changed.
+    public boolean countFindsNews(UnitReader reader, List<Rollout> rollouts) {
+        hasNews = false;
+        count(reader, rollouts.stream().filter(this::has).toList());
+        return hasNews;
+    }
+
+    private boolean isUnchanged(UnitReader.Facts unit) {
+        for (Node node : unit.snapshot().nodes()) {
+            if (!alike.isUnchanged(node.machine())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /// Forgets all counts if an operator has changed a rollout since [#written], because that may have changed
     /// machines.
     public void forgetIfSteered(Collection<Rollout> stored) {
@@ -194,7 +214,9 @@ public final class RolloutCounts {
         for (UnitReader.Facts unit : read) {
             RolloutProgress.Ring[] known = alike.of(reader, unit, own.length);
             UnitState state = unit.snapshot().state();
-            troubled.set(state.unit(), known == null || state.open() != null);
+            hasNews |= known == null || !usual.get(state.unit()) || !isUnchanged(unit);
+            usual.set(state.unit(), known != null);
+            troubled.set(state.unit(), known == null || unit.held() != null || state.open() != null);
             heldOrBusy.set(state.unit(), unit.held() != null || state.open() != null);
             for (int i = 0; i < own.length; i++) {
                 Rollout rollout = rollouts.get(i);

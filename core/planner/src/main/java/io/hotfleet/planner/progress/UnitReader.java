@@ -32,6 +32,7 @@ import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Decision;
 import io.hotfleet.planner.wait.Obstacle;
+import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -58,7 +59,13 @@ public record UnitReader(LiveView in, RolloutGates gates) {
             UnitSnapshot snapshot,
             @Nullable Obstacle held,
             Restraints restraints,
-            Map<Integer, List<Incident>> incidents) {}
+            Map<Integer, List<Incident>> incidents) {
+
+        /// Whether it only waits for the work of a related machine.
+        boolean awaitsTurn() {
+            return held != null && held.code() == WaitCode.RELATED_MACHINE;
+        }
+    }
 
     /// In the order of the numbers; those that belong to no unit are skipped.
     public List<Facts> read(IntStream numbers) {

@@ -48,10 +48,10 @@ public record Reconnections(RestartRules rules) {
     /// Step 1; empty if nothing is awaited, or the server has nothing to wait for. All its interruptions wait together,
     /// because one run of the script has to repair them all.
     public Optional<Awaited> awaited(Node server, long minute) {
-        List<Interruption> marks = Interruption.among(server.marks());
-        if (marks.stream().noneMatch(Interruption::isPending)) {
+        if (!Interruption.anyIsPending(server.marks())) {
             return Optional.empty();
         }
+        List<Interruption> marks = Interruption.among(server.marks());
         return needs().interrupters(server.machine()).stream()
                 .filter(cause -> marks.stream()
                         .anyMatch(mark -> mark.state() == State.WAITING && mark.cause() == cause.machine()))
@@ -100,8 +100,7 @@ public record Reconnections(RestartRules rules) {
     private boolean isAboutToReconnect(Place server, long minute) {
         UnitSnapshot unit = unit(server);
         Node node = unit.node(server.machine());
-        if (!canRunScript(node.marks())
-                || Interruption.among(node.marks()).stream().noneMatch(Interruption::isPending)) {
+        if (!canRunScript(node.marks()) || !Interruption.anyIsPending(node.marks())) {
             return false;
         }
         Command open = unit.state().open();
@@ -116,7 +115,7 @@ public record Reconnections(RestartRules rules) {
     public Decision before(Decision usual, UnitSnapshot unit, long minute) {
         Hold turn = null;
         for (Node node : unit.hasMarks() ? unit.nodes() : List.<Node>of()) {
-            if (node.marks().first(Interruption.class) == null || !node.online()) {
+            if (!Interruption.anyIsPending(node.marks()) || !node.online()) {
                 continue;
             }
             Optional<Message> wait =

@@ -22,9 +22,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RelatedMachines {
     /// The unit whose last command ended first comes first.
-    public static final Comparator<UnitSnapshot> BY_TURN = Comparator.<UnitSnapshot>comparingLong(
-                    unit -> unit.state().restedFrom())
-            .thenComparing(unit -> unit.unit().name());
+    public static final Comparator<UnitSnapshot> BY_TURN = (one, other) -> {
+        int byTime = Long.compare(one.state().restedFrom(), other.state().restedFrom());
+        return byTime == 0 ? one.unit().name().compareTo(other.unit().name()) : byTime;
+    };
 
     private final Dependencies dependencies;
     private final UnitSource units;
@@ -69,12 +70,18 @@ public final class RelatedMachines {
     public List<Dependencies.Place> failingWith(Unit unit, Member member) {
         int machine = member.number();
         boolean hasGuests = !dependencies.serviceMap().placements().guests().isEmpty();
-        if (!concerns(machine) && !hasGuests) {
+        if (!hasGuests && (!concerns(machine) || dependencies.hasOnlyNeeds(machine))) {
             return List.of();
         }
         List<Dependencies.Place> found = new ArrayList<>();
-        Stream.concat(links(unit, member).stream().filter(Link::needed), dependencies.controllers(machine).stream())
-                .forEach(link -> found.add(new Dependencies.Place(link.machine(), link.unit())));
+        for (Link link : links(unit, member)) {
+            if (link.needed()) {
+                found.add(new Dependencies.Place(link.machine(), link.unit()));
+            }
+        }
+        for (Link link : dependencies.controllers(machine)) {
+            found.add(new Dependencies.Place(link.machine(), link.unit()));
+        }
         for (HostedMachines.Stake stake : hosts().stakes(machine)) {
             Stream.concat(
                             stake.hosts().stream(),

@@ -10,6 +10,7 @@ import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.ring.Clearance;
+import io.hotfleet.planner.ring.HarmedMachine;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.ring.ShortSoak;
 import io.hotfleet.planner.rollout.Rollout;
@@ -198,15 +199,19 @@ record Clearances(
                 triedRoles,
                 shortSoak,
                 before.keepsOneRing(),
-                new HarmedMachines(reader, rollout).among(unhealthy(rollout)));
+                harmed(rollout));
     }
 
-    private IntStream unhealthy(Rollout rollout) {
+    private Map<Integer, HarmedMachine> harmed(Rollout rollout) {
         RolloutCount count = counts.of(rollout);
         RolloutProgress.Ring total = count.progress().total();
-        return total.unhealthy() > total.accepted()
-                ? count.units(tally -> tally.unhealthy() > tally.accepted())
-                : IntStream.empty();
+        if (total.unhealthy() > total.accepted()) {
+            return new HarmedMachines(reader, rollout)
+                    .among(count.units(tally -> tally.unhealthy() > tally.accepted()));
+        }
+        return rollout.clearance().harmed().isEmpty()
+                ? Map.of()
+                : new HarmedMachines(reader, rollout).among(IntStream.empty());
     }
 
     private static Set<Integer> partners(Clearance clearance) {

@@ -73,12 +73,6 @@ public final class FleetMemory {
         return memory;
     }
 
-    /// Notes a change of a unit outside a round.
-    public void changed(int unit) {
-        counts.changed(unit);
-        pilots.changed(unit);
-    }
-
     /// Returns whether units have moved, which makes the context's topology out of date. Only they are counted again.
     boolean promotePilots(LiveContext in, Supplier<List<Rollout>> rollouts) {
         Topology before = in.topology();

@@ -1,9 +1,13 @@
 package io.hotfleet.planner.round;
 
+import io.hotfleet.planner.progress.RolloutCounts;
+import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutEvent;
+import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.WorkingSet;
+import io.hotfleet.planner.unit.Unit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,13 +44,10 @@ public record FleetRound(LiveContext in, FleetMemory memory, int unitsMax) {
     /// @param events to be published after the commit
     /// @param isQuiet whether the round has neither changed a rollout nor looked at a unit, and so has left nothing
     ///     for the next one to count
-    public record Turn(List<RolloutEvent> events, RoundResult result, FleetMemory memory, boolean isQuiet) {}
-
-    private enum Decides {
-        NOTHING,
-        DUE_UNITS,
-        DUE_AND_SWEPT_UNITS
-    }
+    /// @param isRoutine whether it knew all reports, has left no work, and has moved no rollout and withdrawn no
+    // command
+    public record Turn(
+            List<RolloutEvent> events, RoundResult result, FleetMemory memory, boolean isQuiet, boolean isRoutine) {}
 
     public FleetRound(LiveContext in, FleetMemory memory) {
         this(in, memory, WorkingSet.UNITS_MAX);
@@ -54,14 +55,13 @@ public record FleetRound(LiveContext in, FleetMemory memory, int unitsMax) {
 
     /// Repeats a round until nothing more happens in its minute.
     ///
-    /// @param round returns nothing if the minute has passed
+    /// @param round returns nothing if no further round is wanted
     public static void settle(Supplier<Optional<Turn>> round) {
         for (int number = 1; number <= ROUNDS_TO_SETTLE_MAX; number++) {
-            boolean isFinal = round.get()
-                    .filter(turn -> !turn.events().isEmpty() || !turn.result().equals(RoundResult.NOTHING))
-                    .isEmpty();
+            Turn turn = round.get().orElse(null);
             // The second round counts what the first has decided.
-            if (isFinal && number > 1) {
+            if (turn == null
+                    || (number > 1 && turn.events().isEmpty() && turn.result().equals(RoundResult.NOTHING))) {
                 return;
             }
         }
@@ -71,20 +71,15 @@ public record FleetRound(LiveContext in, FleetMemory memory, int unitsMax) {
 
     /// @param tick the real time between two rounds
     public Turn run(Duration tick) {
-        return run(tick, Decides.DUE_AND_SWEPT_UNITS);
+        return run(tick, () -> memory.sweep(in.topology(), in.real()));
     }
 
     /// The same without the sweep, so that it reads no unit unless one has changed or is due.
     public Turn runWithoutSweep(Duration tick) {
-        return run(tick, Decides.DUE_UNITS);
+        return run(tick, List::of);
     }
 
-    /// A round that leaves the units due, for a caller that decides them itself.
-    public Turn advanceRollouts() {
-        return run(Duration.ZERO, Decides.NOTHING);
-    }
-
-    private Turn run(Duration tick, Decides decides) {
+    private Turn run(Duration tick, Supplier<List<Unit>> swept) {
         long late = Math.max(1, in.live().clock().minutesIn(Duration.ofNanos(tick.toNanos() * ROUNDS_LATE_MAX)));
         Supplier<List<Rollout>> stored = in.state().rollouts().all();
         in.state()
@@ -93,20 +88,44 @@ public record FleetRound(LiveContext in, FleetMemory memory, int unitsMax) {
         memory.followReports(in);
         memory.wakeIfCatalogueChanged(in);
         if (memory.promotePilots(in, stored)) {
-            return new Turn(List.of(), new RoundResult(List.of(), List.of(), List.of(), true), memory, false);
+            return new Turn(List.of(), new RoundResult(List.of(), List.of(), List.of(), true), memory, false, false);
         }
         LiveRound round = new LiveRound(in, in.minute() - late, memory, unitsMax);
         boolean upToDate = round.learn();
         RoundRollouts rollouts = new RoundRollouts(in, memory, stored.get());
         round.noteChanges();
         new RolloutLifecycle(in, memory, rollouts, upToDate).advance();
-        RoundResult decided =
-                switch (decides) {
-                    case NOTHING -> RoundResult.NOTHING;
-                    case DUE_UNITS -> round.decide(rollouts.gates(), List.of());
-                    case DUE_AND_SWEPT_UNITS -> round.decide(rollouts.gates(), memory.sweep(in.topology(), in.real()));
-                };
+        RoundResult decided = round.decide(rollouts.gates(), swept.get());
         round.noteChanges();
-        return new Turn(rollouts.events(), decided, memory, !rollouts.hasWritten() && !round.hasReadUnits());
+        boolean isQuiet = !rollouts.hasWritten() && !round.hasReadUnits();
+        boolean isRoutine = upToDate
+                && !rollouts.hasMoved()
+                && rollouts.events().isEmpty()
+                && decided.withdrawn().isEmpty()
+                && !decided.more();
+        return new Turn(rollouts.events(), decided, memory, isQuiet, isRoutine);
+    }
+
+    /// Counts what a round has decided, and returns whether a further round in its minute could change a decision. If
+    /// not, it would only renew the wait that a running rollout shows.
+    public boolean isNeededAfter(Turn last) {
+        if (!last.isRoutine()
+                || in.state().firstDue() <= in.minute()
+                || memory.trials().hasUncounted()) {
+            return true;
+        }
+        List<Rollout> rollouts = in.state().rollouts().all().get();
+        RolloutCounts counts = memory.counts();
+        if (counts.countFindsNews(new UnitReader(in, memory.gates(in, rollouts)), rollouts)) {
+            return true;
+        }
+        for (Rollout rollout : rollouts) {
+            boolean isRunning = rollout.state() instanceof RolloutState.Running;
+            if (!rollout.state().ended()
+                    && (!isRunning || !counts.has(rollout) || counts.of(rollout).mayBeHeldByUnits(rollout))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.cluster.Needs;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Interruption;
@@ -19,6 +20,7 @@ import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -164,31 +166,33 @@ final class InterruptionWatch {
         if (!needs.hasInterruptions()) {
             return List.of();
         }
-        Set<Integer> beside = new TreeSet<>();
-        Set<Integer> above = new TreeSet<>();
+        BitSet beside = new BitSet();
+        BitSet above = new BitSet();
         for (UnitSnapshot unit : inHand.snapshots()) {
             for (Node node : unit.nodes()) {
-                needs.unitsBeside(node.machine()).forEach(beside::add);
+                needs.forUnitsBeside(node.machine(), beside::set);
                 needs.interruptedBy(node.machine())
-                        .forEach(one -> above.add(one.server().unit()));
+                        .forEach(one -> above.set(one.server().unit()));
                 boolean wasInterrupted =
                         node.marks().first(Interruption.class) != null || cured.contains(node.machine());
                 if (wasInterrupted || hasInterruptingHost(node)) {
-                    needs.above(node.machine()).forEach(server -> above.add(server.unit()));
+                    needs.above(node.machine()).forEach(server -> above.set(server.unit()));
                 }
             }
         }
-        beside.removeAll(inHand.numbers());
-        above.removeAll(inHand.numbers());
+        for (int number : inHand.numbers()) {
+            beside.clear(number);
+            above.clear(number);
+        }
         Set<Integer> found = new TreeSet<>();
         if (!beside.isEmpty()) {
-            in.state().restraints().held(beside).get().forEach((number, held) -> {
+            in.state().restraints().held(beside.stream().boxed().toList()).get().forEach((number, held) -> {
                 if (held.code() == WaitCode.RELATED_MACHINE || held.code() == WaitCode.HOLD) {
                     found.add(number);
                 }
             });
         }
-        units.prefetch(above);
+        units.prefetch(above.stream().boxed().toList());
         above.stream()
                 .filter(number -> has(State.WAITING, units.unit(number)) || has(State.OWED, units.unit(number)))
                 .forEach(found::add);
@@ -196,12 +200,22 @@ final class InterruptionWatch {
     }
 
     private boolean hasInterruptingHost(Node guest) {
-        return in.topology().dependencies().hosts().hostsOf(guest.machine()).stream()
-                .anyMatch(carried -> isInterrupter(carried.host().machine()));
+        for (HostedMachines.Carried carried :
+                in.topology().dependencies().hosts().hostsOf(guest.machine())) {
+            if (isInterrupter(carried.host().machine())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean has(State state, UnitSnapshot unit) {
-        return unit.hasMarks() && unit.nodes().stream().anyMatch(node -> Interruption.anyIs(state, node.marks()));
+        for (Node node : unit.nodes()) {
+            if (Interruption.anyIs(state, node.marks())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private State nextState(Node server, Reconnections rules) {
@@ -218,7 +232,7 @@ final class InterruptionWatch {
             for (Node node : unit.hasMarks() ? unit.nodes() : List.<Node>of()) {
                 Command open = unit.state().open();
                 boolean isRunningScript = open != null && open.reconnects() && open.machine() == node.machine();
-                if (isRunningScript || node.marks().first(Interruption.class) == null) {
+                if (isRunningScript || !Interruption.anyIsPending(node.marks())) {
                     continue;
                 }
                 State next = nextState(node, rules);

@@ -368,9 +368,8 @@ final class LiveDecisions {
         }
         List<Unit> connected = new ArrayList<>();
         for (int number : in.topology().dependencies().connected(units.numbers())) {
-            Unit unit = in.topology().unit(number);
-            if (!units.has(unit)) {
-                connected.add(unit);
+            if (!units.has(number)) {
+                connected.add(in.topology().unit(number));
             }
         }
         units.load(connected);

@@ -159,6 +159,10 @@ final class OtherTrials {
         return wokenAndCommanded || !woken.isEmpty();
     }
 
+    boolean hasUncounted() {
+        return !changed.isEmpty();
+    }
+
     OtherGate gate(LiveView in) {
         return (unit, member, update, skipsRings, expedite, minute) -> {
             OtherTrial trial = trial(in, member, update.kb());

@@ -72,6 +72,8 @@ final class RolloutLifecycle {
         List<Rollout> open = new ArrayList<>();
         List<Rollout> ended = new ArrayList<>();
         Map<Rollout, Rollout> cumulatives = new LinkedHashMap<>();
+        List<Rollout> unended = new ArrayList<>(rollouts.all());
+        unended.removeIf(rollout -> rollout.state().ended());
         for (Rollout rollout : rollouts.all()) {
             if (rollout.removes(in.plan())) {
                 open.add(rollout);
@@ -81,7 +83,7 @@ final class RolloutLifecycle {
                         .ifPresent(candidate -> cumulatives.put(rollout, candidate));
             } else if (!rollout.state().ended()) {
                 open.add(rollout);
-            } else if (isWatched(rollout)) {
+            } else if (isWatched(rollout, unended)) {
                 ended.add(rollout);
             }
         }
@@ -157,11 +159,11 @@ final class RolloutLifecycle {
     }
 
     /// Whether a rollout that has ended may still harm machines or reopen.
-    private boolean isWatched(Rollout rollout) {
+    private boolean isWatched(Rollout rollout, List<Rollout> unended) {
         return (rollout.changed() + Marks.WATCH_MINUTES >= minute
                         || rollout.isCurrent(in.plan(), minute)
                         || isCaughtUp(rollout)
-                        || hasOpenCounterpart(rollout)
+                        || hasCounterpart(rollout, unended)
                         || (rollout.state() instanceof RolloutState.InstallAborted
                                 && !Suspicions.isOvertaken(rollouts.all(), rollout, Minutes.NEVER))
                         || rollout.gate(in.policy()).harm() != null)
@@ -169,11 +171,14 @@ final class RolloutLifecycle {
     }
 
     /// Harm that is reported late still has to hold the month's other products.
-    private boolean hasOpenCounterpart(Rollout rollout) {
-        return rollouts.all().stream()
-                .anyMatch(other -> !other.state().ended()
-                        && other.key().month().equals(rollout.key().month())
-                        && !other.key().product().equals(rollout.key().product()));
+    private static boolean hasCounterpart(Rollout rollout, List<Rollout> unended) {
+        for (Rollout other : unended) {
+            if (other.key().month().equals(rollout.key().month())
+                    && !other.key().product().equals(rollout.key().product())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Whether it brought a baseline that machines catch up with a later month: the newest, or one that is still open.

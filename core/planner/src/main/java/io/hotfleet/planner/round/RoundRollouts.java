@@ -21,6 +21,7 @@ final class RoundRollouts {
     private final Map<String, Rollout> byId;
     private final List<RolloutEvent> events = new ArrayList<>();
     private boolean written;
+    private boolean moved;
 
     RoundRollouts(LiveContext in, FleetMemory memory, List<Rollout> stored) {
         this.in = in;
@@ -58,6 +59,8 @@ final class RoundRollouts {
     }
 
     void write(Rollout rollout) {
+        Rollout before = get(rollout.key().id().value());
+        moved = moved || before == null || !before.waitingFor(rollout.waiting()).equals(rollout);
         in.state().rollouts().write(rollout);
         memory.counts().written(rollout);
         add(rollout);
@@ -66,6 +69,11 @@ final class RoundRollouts {
 
     boolean hasWritten() {
         return written;
+    }
+
+    /// Whether more has changed than the wait that a rollout shows.
+    boolean hasMoved() {
+        return moved;
     }
 
     void announce(RolloutEvent event) {

@@ -79,10 +79,6 @@ final class UpdatePilots {
     /// A unit's ring, and the products and updates of its machines.
     private record Profile(int ring, List<Map.Entry<String, RingUnit.Takes>> machines) {}
 
-    void changed(int unit) {
-        unread.set(unit);
-    }
-
     /// A machine has reported a role, or a host has become held or free.
     void checkAgain() {
         outdated = true;

@@ -36,7 +36,8 @@ public final class WorkingSet implements UnitSource {
     private final Topology topology;
     private final int unitsMax;
     private final Map<Integer, Slot> byNumber = new HashMap<>();
-    private final List<Slot> inOrder = new ArrayList<>();
+    private final List<Slot> slots = new ArrayList<>();
+    private boolean isSorted = true;
 
     private static final class Slot {
         final int number;
@@ -109,8 +110,8 @@ public final class WorkingSet implements UnitSource {
 
     /// A copy, in order of number.
     public List<UnitSnapshot> snapshots() {
-        List<UnitSnapshot> snapshots = new ArrayList<>(inOrder.size());
-        for (Slot slot : inOrder) {
+        List<UnitSnapshot> snapshots = new ArrayList<>(slots.size());
+        for (Slot slot : inOrder()) {
             snapshots.add(slot.now);
         }
         return snapshots;
@@ -122,7 +123,7 @@ public final class WorkingSet implements UnitSource {
 
     /// How many more due units may be loaded.
     public int room() {
-        return Math.max(0, unitsMax - inOrder.size());
+        return Math.max(0, unitsMax - slots.size());
     }
 
     /// Replaces a unit that is in hand.
@@ -156,16 +157,25 @@ public final class WorkingSet implements UnitSource {
             if (byNumber.putIfAbsent(slot.number, slot) != null) {
                 throw new IllegalStateException("Unit " + slot.number + " was loaded twice");
             }
-            inOrder.add(slot);
+            slots.add(slot);
         }
-        inOrder.sort(BY_NUMBER);
+        isSorted &= loaded.isEmpty();
+    }
+
+    /// Sorting waits until the order is needed, because units are often loaded one by one.
+    private List<Slot> inOrder() {
+        if (!isSorted) {
+            slots.sort(BY_NUMBER);
+            isSorted = true;
+        }
+        return slots;
     }
 
     /// Saves the units that were replaced since they were loaded or last saved.
     @SuppressWarnings("ReferenceEquality") // an untouched unit is still the instance that was loaded
     public void save() {
-        List<UnitStore.Change> changes = new ArrayList<>(inOrder.size());
-        for (Slot slot : inOrder) {
+        List<UnitStore.Change> changes = new ArrayList<>(slots.size());
+        for (Slot slot : inOrder()) {
             if (slot.now != slot.stored) {
                 changes.add(new UnitStore.Change(slot.stored, slot.now));
                 slot.stored = slot.now;

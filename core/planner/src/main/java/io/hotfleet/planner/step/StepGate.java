@@ -122,10 +122,13 @@ public final class StepGate {
         SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
         for (UnitSnapshot unit : units.snapshots()) {
             for (Node node : unit.nodes()) {
+                if (node.marks().first(StepDelay.class) == null && node.marks().first(StepSkip.class) == null) {
+                    continue;
+                }
                 Predicate<Mark> isFormer = mark -> stepOf(mark)
                         .filter(name -> step(node.machine(), name).isEmpty())
                         .isPresent();
-                if (!node.marks().isEmpty() && node.marks().entries().stream().anyMatch(isFormer)) {
+                if (node.marks().entries().stream().anyMatch(isFormer)) {
                     changes.put(node.machine(), marks -> marks.without(isFormer));
                 }
             }

@@ -71,7 +71,7 @@ class RingOrderTest extends FleetStory {
         window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
         older("dns-1", null);
 
-        assertThat(RunAhead.planNew(fleet, new PlanScope.Through(YearMonth.of(2025, 2)))
+        assertThat(RunAhead.plan(fleet, new PlanScope.Through(YearMonth.of(2025, 2)), () -> false)
                         .timed())
                 .extracting(UpdatePlan.Entry::name)
                 .containsExactly("dns-1", "dns-2");

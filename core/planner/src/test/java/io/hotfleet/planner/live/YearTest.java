@@ -77,7 +77,7 @@ class YearTest extends FleetStory {
             entitle(name);
             fleet.offer(number(name), List.of());
         }
-        return RunAhead.planNew(fleet, new PlanScope.Through(YearMonth.of(2026, 12))).timed().stream()
+        return RunAhead.plan(fleet, new PlanScope.Through(YearMonth.of(2026, 12)), () -> false).timed().stream()
                 .filter(UpdatePlan.Entry::restart)
                 .toList();
     }

@@ -25,7 +25,10 @@ import io.hotfleet.planner.registry.Reconciliation;
 import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.ActionRefused;
+import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.rollout.RolloutState;
+import io.hotfleet.planner.round.FleetRound;
 import io.hotfleet.planner.round.RoundResult;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.state.LiveContext;
@@ -46,6 +49,7 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
     private final InMemoryLiveFleet fleet;
     private AppliedValues applied = AppliedValues.NONE;
     private int roundsMax = 1;
+    private boolean checksOmittedRounds;
     private final List<Release> releases;
     private Instant now;
 
@@ -78,7 +82,16 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
         return fleet;
     }
 
-    /// The same with so few units in each round that it needs several, as a large fleet does.
+    /// Runs each round that a simulation would omit, and checks that it changes no decision.
+    public static FleetUnderTest checkingOmittedRounds(
+            FleetDefinition definition, List<Release> releases, Instant start) {
+        MemoryFleetUnderTest fleet = new MemoryFleetUnderTest(definition, releases, start);
+        fleet.roundsMax = 100;
+        fleet.checksOmittedRounds = true;
+        return fleet;
+    }
+
+    /// The same as [#hurrying] with so few units in each round that it needs several, as a large fleet does.
     public static FleetUnderTest limited(FleetDefinition definition, List<Release> releases, Instant start) {
         MemoryFleetUnderTest fleet = new MemoryFleetUnderTest(definition, releases, start);
         fleet.roundsMax = 100;
@@ -91,15 +104,36 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
         int missed = 0;
         boolean more = true;
         for (int round = 0; more && round < roundsMax; round++) {
-            RoundResult result = fleet.round().result();
-            missed += result.missed().size();
-            more = result.more();
+            FleetRound.Turn turn = fleet.round();
+            missed += turn.result().missed().size();
+            more = turn.result().more();
+            if (checksOmittedRounds && !fleet.needsRoundAfter(turn)) {
+                checkOmittedRound();
+            }
         }
         Violation.check(!more || roundsMax == 1, "a round that reports more work has made progress");
         if (!more) {
             new MarkOracle(fleet.context()).check();
         }
         return missed;
+    }
+
+    private void checkOmittedRound() {
+        List<Rollout> before = withoutWaits();
+        long due = fleet.nextDue();
+        FleetRound.Turn turn = fleet.round();
+        Violation.check(
+                turn.events().isEmpty()
+                        && turn.result().equals(RoundResult.NOTHING)
+                        && withoutWaits().equals(before)
+                        && fleet.nextDue() == due,
+                "a round that a simulation omits changes only the wait that a rollout shows");
+    }
+
+    private List<Rollout> withoutWaits() {
+        return fleet.rollouts().stream()
+                .map(rollout -> rollout.state() instanceof RolloutState.Running ? rollout.waitingFor(null) : rollout)
+                .toList();
     }
 
     @Override

@@ -83,12 +83,6 @@ class PlanModelTest {
         int run() {
             create();
             List<Work> first = plan();
-            if (world.machines.stream().noneMatch(machine -> machine.off)) {
-                assertThat(RunAhead.planNew(world.fleet.with(StateCopy::of), new PlanScope.Next(false)))
-                        .as("seed %d, with quiet minutes", seed)
-                        .isEqualTo(
-                                RunAhead.plan(world.fleet.with(StateCopy::of), new PlanScope.Next(false), () -> false));
-            }
             new Operator(world).approveAll();
             long middle = first.isEmpty() ? world.now + 1 : dice.pick(first).end() - dice.below(2);
             liveUntil(middle);

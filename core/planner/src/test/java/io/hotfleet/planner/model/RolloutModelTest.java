@@ -79,8 +79,13 @@ class RolloutModelTest {
         return one != null ? LongStream.of(one) : LongStream.range(first, first + count);
     }
 
-    /// In some histories, a round decides only a few units, as in a large fleet.
+    /// In some histories, a round decides only a few units, as in a large fleet. Others check the rounds that a
+    /// simulation omits.
     static FleetUnderTest.Factory store(long seed) {
-        return new Dice(31 * seed + 17).oneIn(4) ? MemoryFleetUnderTest::limited : MemoryFleetUnderTest::new;
+        Dice dice = new Dice(31 * seed + 17);
+        if (dice.oneIn(4)) {
+            return MemoryFleetUnderTest::limited;
+        }
+        return dice.oneIn(5) ? MemoryFleetUnderTest::checkingOmittedRounds : MemoryFleetUnderTest::new;
     }
 }
