@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// When each machine of a live fleet is updated next, by the fleet's plan.
 @NullMarked
 final class NextUpdates {
-    /// A plan simulates the whole fleet, which would keep a list or a single machine waiting in a larger one.
-    private static final int MACHINES_MAX = 2_000;
-
     /// A plan has the entries with a time first, and the earliest of them first.
     private final Map<String, Entry> firstByMachine = new HashMap<>();
 
@@ -33,12 +30,8 @@ final class NextUpdates {
         this.whyUnknown = whyUnknown;
     }
 
-    /// A fleet that cannot be planned still has its machines shown.
+    /// patch-service limits a plan's size and time. A fleet that cannot be planned still has its machines shown.
     static NextUpdates of(FleetApi fleet) {
-        if (fleet.view().machines() > MACHINES_MAX) {
-            return new NextUpdates(
-                    "in a fleet of this size, run 'hotfleet plan --fleet %s --machine NAME'".formatted(fleet.name()));
-        }
         try {
             return new NextUpdates(fleet.get("/plan", UpdatePlan.class).received());
         } catch (Failure refused) {

@@ -64,6 +64,19 @@ class LiveCommandsTest {
     }
 
     @Test
+    void machineOfALargeFleetHasItsNextUpdate() throws IOException {
+        Path file = Files.writeString(folder.resolve("large.yaml"), """
+                zone: UTC
+                defaults: {kb: up-to-date, window: "saturday 20:00-04:00"}
+                servers: [{name: "s-[0001-2001]"}]
+                """);
+        out("apply", "--fleet", FLEET, file.toString());
+
+        assertThat(out("machine", "show", FLEET, "s-2001")).containsPattern("Next update: .*\\d\\d:\\d\\d");
+        assertThat(out("machine", "list", FLEET, "--search=s-2001")).containsPattern("s-2001 +\\d{4}-.* if resumed");
+    }
+
+    @Test
     void rolloutIsSteeredAndWatchedToItsEnd() {
         apply(EXAMPLE);
         assertThat(out("fleet", "list")).containsPattern(FLEET + " +paused +simulated");
