@@ -43,6 +43,7 @@ is_short_run() { # arguments of the command; true if it calls the services, runs
   case ${1:-} in
     apply | fleet | machine | rollout | hold | release | stress) return 0 ;;
     check | explain | compliance | lint | actuals | plan) reads_less_than 1048576 "${@:2}" ;;
+    init) reads_less_than 32768 "${@:2}" ;;
     simulate) reads_less_than 16384 "${@:2}" ;;
     *) return 1 ;;
   esac
@@ -67,11 +68,13 @@ reads_less_than() { # bytes, arguments after the command's name
 }
 
 set_launcher() { # Java's folder, Hotfleet's folder, start cache or '', arguments of the command; sets launcher
-  local options=() chosen=" ${HOTFLEET_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} "
+  local options=() cached=("${CACHED_OPTIONS[@]}") chosen=" ${HOTFLEET_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} "
   launcher=("$1/bin/java" "${JAVA_OPTIONS[@]}" "${COMPILER_OPTIONS[@]}" "-Dhotfleet.checkout=$2")
   # A short run ends before profiling for the optimising compiler pays off.
   if is_short_run "${@:4}"; then
     launcher+=(-XX:TieredStopAtLevel=1)
+    # Java would compile each method that was hot in the training, although a short run calls few of them often.
+    cached+=(-XX:-AOTReplayTraining)
   elif [ "${4:-}" = rehearse ]; then
     # Beside a thread for each strategy, a single compiler thread would get too little of the processors. With a
     # small fleet, it is the other way round.
@@ -87,7 +90,7 @@ set_launcher() { # Java's folder, Hotfleet's folder, start cache or '', argument
     [ ! -d /sys/kernel/mm/transparent_hugepage ] || launcher+=(-XX:+UseTransparentHugePages)
   fi
   if [ -s "$3" ] && ! [[ $chosen =~ -Xshare|-XX:(AOT|Shared) ]]; then
-    launcher+=("${CACHED_OPTIONS[@]}" "-XX:AOTCache=$3")
+    launcher+=("${cached[@]}" "-XX:AOTCache=$3")
   fi
   if has_terminal; then
     launcher+=(-Dhotfleet.terminal=true)

@@ -2,11 +2,15 @@ package io.hotfleet.cli.command;
 
 import io.hotfleet.stack.Home;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.NullMarked;
 
 /// Runs the common commands in one process, from which the launcher makes the JVM's ahead-of-time cache: the classes
@@ -70,7 +74,7 @@ final class CacheTraining {
         String json = "--json=" + output.resolve("report.json");
         String csv = "--csv=" + output.resolve("report.csv");
         String html = "--html=" + output.resolve("report.html");
-        return List.of(
+        List<List<String>> onFleetFiles = List.of(
                 // The first rehearsal leaves the profiles, and those with rings need them most.
                 List.of("rehearse", rings.toString(), "--from=2026-01", "--to=2026-12", json),
                 List.of("--help"),
@@ -83,5 +87,53 @@ final class CacheTraining {
                 List.of("plan", rings.toString(), "--month=2025-01", json),
                 List.of("rehearse", fleet, json, csv, html),
                 List.of("rehearse", clusters.toString(), json));
+        return Stream.concat(onFleetFiles.stream(), onTables(examples.resolve("patch-list.csv"), output).stream())
+                .toList();
+    }
+
+    /// What a new user runs on a spreadsheet, as the README shows it.
+    private static List<List<String>> onTables(Path table, Path output) throws IOException {
+        String fleet = output.resolve("table.yaml").toString();
+        String servers = table.toString();
+        return List.of(
+                init(
+                        output.resolve("workbook.yaml").toString(),
+                        workbook(table, output).toString()),
+                init(fleet, servers),
+                List.of("check", fleet, servers),
+                List.of("plan", fleet, servers),
+                List.of("stress", fleet, servers),
+                List.of("rehearse", fleet, servers));
+    }
+
+    private static List<String> init(String fleet, String table) {
+        return List.of(
+                "init",
+                fleet,
+                "--zone",
+                "Europe/Berlin",
+                "--hotpatching",
+                "yes",
+                "--accept-proposals",
+                "--from",
+                table);
+    }
+
+    /// The example as an Excel workbook, in which the owners are applications.
+    private static Path workbook(Path table, Path folder) throws IOException {
+        List<String> rows =
+                Files.readString(table).replace("Owner", "Application").lines().toList();
+        Path file = folder.resolve("servers.xlsx");
+        try (OutputStream bytes = Files.newOutputStream(file);
+                Workbook workbook = new Workbook(bytes, "Hotfleet", null)) {
+            Worksheet sheet = workbook.newWorksheet("Servers");
+            for (int row = 0; row < rows.size(); row++) {
+                String[] cells = rows.get(row).split(",", -1);
+                for (int column = 0; column < cells.length; column++) {
+                    sheet.value(row, column, cells[column]);
+                }
+            }
+        }
+        return file;
     }
 }

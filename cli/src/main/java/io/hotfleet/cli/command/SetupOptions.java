@@ -432,6 +432,8 @@ final class SetupOptions {
         if (opened.isEmpty()) {
             opened = KeptFile.all(LocalFiles.sources(columns.files(files, null, groupAnswers)));
         }
+        // Comparing the paces takes plans of its own, and a terminal shows none of it for the careful pace.
+        Pace compared = folded && pace == Pace.CAREFUL ? null : pace;
         List<Source> sources = opened.stream().map(file -> file.with(more)).toList();
         try {
             return new FleetSetup(
@@ -443,7 +445,7 @@ final class SetupOptions {
                             testWindow,
                             approval,
                             answer(hotpatching),
-                            pace,
+                            compared,
                             new ServiceAnswers(witnesses, rolesApart))
                     .proposeOrDescribe(
                             sources,

@@ -293,12 +293,16 @@ class ScriptTest {
     void onlyQuestionsAboutSmallFilesRunWithoutTheOptimisingCompiler() throws Exception {
         run(false, "build cli");
         Path small = Files.write(checkout.resolve("small.csv"), new byte[600_000]);
+        Path table = Files.write(checkout.resolve("table.csv"), new byte[30_000]);
 
-        run(false, "check " + small);
-        assertThat(log("java").getLast()).contains("TieredStopAtLevel=1");
-        for (String arguments : List.of("check " + small + " " + small, "check -", "rehearse " + small)) {
+        for (String arguments : List.of("check " + small, "init --from " + table)) {
             run(false, arguments);
-            assertThat(log("java").getLast()).as(arguments).doesNotContain("TieredStopAtLevel");
+            assertThat(log("java").getLast()).as(arguments).contains("TieredStopAtLevel=1", "-XX:-AOTReplayTraining");
+        }
+        for (String arguments :
+                List.of("check " + small + " " + small, "check -", "rehearse " + small, "init --from " + small)) {
+            run(false, arguments);
+            assertThat(log("java").getLast()).as(arguments).doesNotContain("TieredStopAtLevel", "AOTReplay");
         }
     }
 
