@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.UUID;
 
 /// A form with files, streamed from where they lie.
-final class Multipart {
+public final class Multipart {
 
     private final String boundary = "hotfleet-" + UUID.randomUUID();
     private final List<BodyPublisher> parts = new ArrayList<>();
 
     /// Adds a field; `null` adds none.
-    Multipart field(String name, Object value) {
+    public Multipart field(String name, Object value) {
         if (value != null) {
             parts.add(text("--%s\r\nContent-Disposition: form-data; name=\"%s\"\r\n\r\n%s\r\n"
                     .formatted(boundary, name, value)));
@@ -29,7 +29,7 @@ final class Multipart {
         return file(name, shown, BodyPublishers.ofFile(file));
     }
 
-    Multipart file(String name, String shown, byte[] content) {
+    public Multipart file(String name, String shown, byte[] content) {
         return file(name, shown, BodyPublishers.ofByteArray(content));
     }
 
@@ -43,11 +43,11 @@ final class Multipart {
         return this;
     }
 
-    String contentType() {
+    public String contentType() {
         return "multipart/form-data; boundary=" + boundary;
     }
 
-    BodyPublisher body() {
+    public BodyPublisher body() {
         List<BodyPublisher> all = new ArrayList<>(parts);
         all.add(text("--" + boundary + "--\r\n"));
         return BodyPublishers.concat(all.toArray(BodyPublisher[]::new));

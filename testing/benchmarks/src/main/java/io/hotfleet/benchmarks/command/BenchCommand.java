@@ -6,13 +6,16 @@ import io.hotfleet.benchmarks.months.MonthsBench;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
+import io.hotfleet.stack.Setting;
 import io.hotfleet.stack.supervisor.RunningStack;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,6 +32,11 @@ import picocli.CommandLine.Parameters;
                     + " generated fleets in clusters of four and of an estate with several products, roles, schedules and"
                     + " related machines. Reports wall time, processor time and peak memory, and with"
                     + " --beside their ratios to another checkout",
+            "waits      what users wait for in the command, the console and REST, with generated tables of 16, 300 and 3k"
+                    + " servers: time and processor time, and with --beside their ratios to another checkout. Verifies"
+                    + " that each answer arrives",
+            "native     the forecast of a year for such a table (300 servers) in a new node-simulator, on the JVM and as the"
+                    + " native executable, if that is built: time of each request. Verifies that all digests are equal",
             "rehearsal  a year of generated fleets through the services, stand-alone and in clusters of four: time, report"
                     + " rate and memory. Verifies the restarts and the digest",
             "estate     measures nothing, but prints the fleet file of the estate for one size and a seed",
@@ -71,7 +79,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "WHAT",
             defaultValue = "commands",
             description =
-                    "commands (default), rehearsal, apply, simulate, needs, inventory, import, kernel, jmh, start, failover, floods, health, idle, live, monthly, reports, slots, crashes or estate")
+                    "commands (default), waits, native, rehearsal, apply, simulate, needs, inventory, import, kernel, jmh, start, failover, floods, health, idle, live, monthly, reports, slots, crashes or estate")
     private String what;
 
     @Option(
@@ -83,9 +91,17 @@ public final class BenchCommand implements Callable<Integer> {
     private List<String> sizes;
 
     @Option(
+            names = "--features",
+            split = ",",
+            paramLabel = "NAME",
+            description = "measure only these: command, console or rest, a feature such as plan, or both as in"
+                    + " command/init; for waits")
+    private List<String> features = List.of();
+
+    @Option(
             names = "--beside",
             paramLabel = "CHECKOUT",
-            description = "also measure another checkout; for commands, idle and live --night")
+            description = "also measure another checkout; for commands, waits, idle and live --night")
     private Path beside;
 
     @Option(
@@ -123,7 +139,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--runs",
             defaultValue = "5",
             description =
-                    "how often start runs each service, needs runs each plan, and commands runs each job for up to a minute (default:"
+                    "how often start runs each service, needs each plan and native each forecast, and how often commands and waits run each job within a minute (default:"
                             + " ${DEFAULT-VALUE})")
     private int runs;
 
@@ -198,14 +214,20 @@ public final class BenchCommand implements Callable<Integer> {
         if (steps && !night) {
             throw Failure.badInput("--steps applies only to bench live --night");
         }
-        if (beside != null && !night && !List.of("commands", "idle").contains(what)) {
-            throw Failure.badInput("--beside applies to bench commands, idle and live --night, not to bench " + what);
+        if (beside != null && !night && !List.of("commands", "waits", "idle").contains(what)) {
+            throw Failure.badInput(
+                    "--beside applies to bench commands, waits, idle and live --night, not to bench " + what);
+        }
+        if (!features.isEmpty() && !what.equals("waits")) {
+            throw Failure.badInput("--features applies to bench waits, not to bench " + what);
         }
         if (gateway && (!what.equals("reports") || replicas != null)) {
             throw Failure.badInput("--gateway applies only to bench reports, without --replicas");
         }
         return switch (what) {
             case "commands" -> commands(Sizes.REHEARSAL.read(sizes == null ? COMMAND_SIZES : sizes));
+            case "waits" -> waits(Sizes.TABLE.read(sizes == null ? List.of("16", "300", "3k") : sizes));
+            case "native" -> nativeYear(Sizes.TABLE.read(sizes == null ? List.of("300") : sizes));
             case "rehearsal" -> rehearsal(Sizes.REHEARSAL.read(sizes == null ? REHEARSAL_SIZES : sizes));
             case "estate" -> estate(Sizes.ESTATE.read(sizes == null ? List.of("10k") : sizes));
             case "apply" -> apply(Sizes.ESTATE.read(sizes == null ? List.of("10k") : sizes));
@@ -229,7 +251,7 @@ public final class BenchCommand implements Callable<Integer> {
             case "floods" -> new BenchmarkProcess(Home.current()).floods();
             default ->
                 throw Failure.badInput(
-                        ("'%s' is not a benchmark; choose from: commands, rehearsal, apply, simulate, needs, inventory, import, kernel, jmh,"
+                        ("'%s' is not a benchmark; choose from: commands, waits, native, rehearsal, apply, simulate, needs, inventory, import, kernel, jmh,"
                                         + " start, reports, crashes, failover, floods, slots, health, idle, live, monthly, months, estate")
                                 .formatted(what));
         };
@@ -296,6 +318,21 @@ public final class BenchCommand implements Callable<Integer> {
         return bench.finish() ? 0 : 1;
     }
 
+    private int waits(List<Integer> servers) {
+        WaitBench bench = new WaitBench(UserWait.selected(features), runs, System.out);
+        try (Checkout own = checkout(Home.current().checkout(), "own");
+                Checkout other = beside == null ? null : checkout(beside, "other")) {
+            return bench.run(servers, other == null ? List.of(own) : List.of(own, other)) ? 0 : 1;
+        }
+    }
+
+    private int nativeYear(List<Integer> servers) {
+        Path root = Home.current().checkout();
+        Function<String, Checkout> packaged =
+                kind -> new Checkout(root, scratch(kind), Map.of(Setting.HOTFLEET_PACKAGE.name(), kind));
+        return new NativeYearBench(root, packaged, runs, System.out).run(servers) ? 0 : 1;
+    }
+
     private int estate(List<Integer> machines) {
         if (machines.size() > 1) {
             throw Failure.badInput("bench estate takes one size");
@@ -325,8 +362,12 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private static Checkout checkout(Path root, String name) {
-        String scratch = "bench-%d-%s".formatted(ProcessHandle.current().pid(), name);
-        return new Checkout(root, Home.current().prepare().folder().resolve(scratch));
+        return new Checkout(root, scratch(name));
+    }
+
+    private static Path scratch(String name) {
+        String folder = "bench-%d-%s".formatted(ProcessHandle.current().pid(), name);
+        return Home.current().prepare().folder().resolve(folder);
     }
 
     private void withYear(int machines, Shape shape, Consumer<Job> work) {

@@ -28,6 +28,7 @@ final class Checkout implements AutoCloseable {
 
     private final Path launcher;
     private final Path scratch;
+    private final Map<String, String> settings;
 
     /// @param summary the fields of the command's JSON output that a benchmark verifies
     record Run(ProcessUsage usage, JsonNode summary) {}
@@ -35,6 +36,12 @@ final class Checkout implements AutoCloseable {
     /// @param scratch a folder that does not exist yet; [#close()] deletes it
     /// @throws Failure if the folder is not a checkout
     Checkout(Path root, Path scratch) {
+        this(root, scratch, Map.of());
+    }
+
+    /// @param settings further environment variables of its commands
+    Checkout(Path root, Path scratch, Map<String, String> settings) {
+        this.settings = settings;
         this.launcher = root.toAbsolutePath().normalize().resolve("hotfleet");
         this.scratch = scratch;
         if (!Files.isRegularFile(launcher) || !Files.isExecutable(launcher)) {
@@ -57,30 +64,78 @@ final class Checkout implements AutoCloseable {
         }
     }
 
+    /// Builds the command and its start cache, which would otherwise be made during the first measurements.
+    void prepare() {
+        measure(List.of("build", "cli"));
+    }
+
+    /// Runs a command, and returns its standard output.
+    ///
+    /// @throws Failure if the command fails
+    String text(List<String> arguments) {
+        measure(arguments);
+        return read(output());
+    }
+
+    static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw Failure.of("cannot read " + file, e);
+        }
+    }
+
+    /// Writes a file for its commands.
+    Path write(String name, String content) {
+        try {
+            return Files.writeString(Files.createDirectories(scratch).resolve(name), content);
+        } catch (IOException e) {
+            throw Failure.of("cannot write %s in %s".formatted(name, scratch), e);
+        }
+    }
+
+    /// Unlike a measured command, it also works while this process is ending.
+    void stopStack() {
+        try {
+            command(List.of("down")).start().onExit().join();
+        } catch (IOException e) {
+            throw Failure.of("cannot stop the stack of " + launcher, e);
+        }
+    }
+
     /// What the last command has printed.
     Path output() {
         return scratch.resolve("output");
     }
 
-    ProcessUsage measure(List<String> arguments, String... javaOptions) {
-        Path log = scratch.resolve("errors.log");
+    private Path log() {
+        return scratch.resolve("errors.log");
+    }
+
+    private ProcessBuilder command(List<String> arguments, String... javaOptions) {
         ProcessBuilder command = new ProcessBuilder(launcher.toString())
                 .redirectOutput(output().toFile())
-                .redirectError(log.toFile());
+                .redirectError(log().toFile());
         command.command().addAll(arguments);
 
         Map<String, String> environment = command.environment();
         environment.put(Setting.HOTFLEET_HOME.name(), scratch.resolve("home").toString());
+        environment.putAll(settings);
         environment.remove(Setting.HOTFLEET_DATABASE_URL.name());
         for (String option : javaOptions) {
             environment.merge(Setting.HOTFLEET_JAVA_OPTIONS.name(), option, (before, more) -> before + " " + more);
         }
+        return command;
+    }
+
+    ProcessUsage measure(List<String> arguments, String... javaOptions) {
+        ProcessBuilder command = command(arguments, javaOptions);
         try {
             Files.createDirectories(scratch);
             ProcessUsage usage = ProcessUsage.measure(command);
             if (usage.exitCode() != 0) {
                 throw Failure.of("%s exited with code %d: %s"
-                        .formatted(String.join(" ", command.command()), usage.exitCode(), Program.lastLine(log)));
+                        .formatted(String.join(" ", command.command()), usage.exitCode(), Program.lastLine(log())));
             }
             return usage;
         } catch (IOException e) {

@@ -19,14 +19,10 @@ record ProcessUsage(int exitCode, double seconds, double cpuSeconds, double peak
     private static final int SAMPLE_EVERY_MS = 20;
     /// Finding the descendants reads all of `/proc`, which would disturb the measurement if it were done each time.
     private static final int SAMPLES_PER_SEARCH = 25;
-    /// `USER_HZ`, which is the same on all architectures that run Java.
-    private static final double TICKS_PER_SECOND = 100;
-    /// Position of `cutime` in `/proc/self/stat`, counted from the field after the program's name.
-    private static final int CHILDREN_USER_TICKS = 13;
 
     /// Runs the program to its end. If this process is terminated meanwhile, so is the program.
     static ProcessUsage measure(ProcessBuilder program) throws IOException {
-        long ticksBefore = childrenTicks();
+        double before = ProcessorTime.ofEndedChildren();
         long start = System.nanoTime();
         Process process = program.start();
         process.getOutputStream().close();
@@ -40,7 +36,7 @@ record ProcessUsage(int exitCode, double seconds, double cpuSeconds, double peak
             throw Failure.of("interrupted");
         }
         return new ProcessUsage(
-                process.exitValue(), seconds, (childrenTicks() - ticksBefore) / TICKS_PER_SECOND, peakKiB / 1024.0);
+                process.exitValue(), seconds, ProcessorTime.ofEndedChildren() - before, peakKiB / 1024.0);
     }
 
     private static long peakKiBUntilExit(Process process) {
@@ -94,11 +90,5 @@ record ProcessUsage(int exitCode, double seconds, double cpuSeconds, double peak
             // the process has ended and uses no memory
             return "";
         }
-    }
-
-    private static long childrenTicks() throws IOException {
-        String stat = Files.readString(Path.of("/proc/self/stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        return Long.parseLong(fields[CHILDREN_USER_TICKS]) + Long.parseLong(fields[CHILDREN_USER_TICKS + 1]);
     }
 }

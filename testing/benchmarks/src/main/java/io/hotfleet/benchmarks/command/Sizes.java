@@ -13,6 +13,9 @@ record Sizes(int min, int every, int max) {
     static final Sizes INVENTORY = new Sizes(1, 1_000_000);
     static final Sizes KERNEL = new Sizes(1, 1_000_000);
 
+    /// The forecast of a year takes no larger table.
+    static final Sizes TABLE = new Sizes(16, 1, 5_000);
+
     /// Fewer than the connections would make machines report twice at once.
     static final Sizes REPORTS = new Sizes(1_000, 1_000_000);
 

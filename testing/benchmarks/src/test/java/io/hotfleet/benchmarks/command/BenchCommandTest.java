@@ -36,6 +36,9 @@ class BenchCommandTest {
                 "bench kernel --sizes 2m",
                 "bench kernel --beside .",
                 "bench live --beside .",
+                "bench waits --features command/decision",
+                "bench waits --sizes 15",
+                "bench native --features init",
                 "bench idle --night"
             })
     void badUsageIsRejectedBeforeAnythingStarts(String arguments) {
