@@ -1,8 +1,6 @@
 package io.hotfleet.rehearsal;
 
 import io.hotfleet.domain.catalog.Release;
-import io.hotfleet.domain.eligibility.Eligibility;
-import io.hotfleet.inventory.Machine;
 import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.rehearsal.simulation.FleetEvent;
 import io.hotfleet.rehearsal.simulation.RunProgress;
@@ -11,66 +9,88 @@ import io.hotfleet.rehearsal.simulation.RunSpec;
 import io.hotfleet.rehearsal.simulation.StrategyRunner;
 import io.hotfleet.report.rehearsal.Report;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionService;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 
 /// The runs of one rehearsal: every strategy, and once more with a baseline in every open month where that may
 /// differ.
 public final class RunSet {
     static final String ALL_BASELINES = "-ALL";
 
-    private record Run(Strategy strategy, String suffix) {}
+    record Run(Strategy strategy, boolean allBaselines) {
+        static final Run CUMULATIVE = new Run(Strategy.CUMULATIVE, false);
+
+        String name() {
+            return strategy.name() + (allBaselines ? ALL_BASELINES : "");
+        }
+    }
+
+    /// See [EqualRuns#first].
+    private interface FirstEqual {
+        Run of(Run run, boolean isInTime);
+    }
 
     private final RehearsalPlan plan;
-    private final List<RunSpec> specs = new ArrayList<>();
+    private final FirstEqual firstEqual;
 
-    /// The names of all runs, in the order of the report's digest.
-    private final List<String> names = new ArrayList<>();
+    /// In the order of the report's digest.
+    private final List<Run> runs = new ArrayList<>();
+
+    private final Set<Run> simulated = new HashSet<>();
+    private final List<RunSpec> specs = new CopyOnWriteArrayList<>();
 
     /// Every run is a fleet of its own, as the services' progress lists them.
     public RunSet(RehearsalPlan plan) {
-        this(plan, UnaryOperator.identity());
+        this(plan, (run, isInTime) -> run);
     }
 
-    /// @param same the first run that goes the same way as a run
-    private RunSet(RehearsalPlan plan, UnaryOperator<Run> same) {
+    private RunSet(RehearsalPlan plan, FirstEqual firstEqual) {
         this.plan = plan;
-        Map<Run, List<String>> distinct = new LinkedHashMap<>();
-        for (String suffix : plan.outlook().isUncertain() ? List.of("", ALL_BASELINES) : List.of("")) {
+        this.firstEqual = firstEqual;
+        for (boolean allBaselines : plan.outlook().isUncertain() ? List.of(false, true) : List.of(false)) {
             for (Strategy strategy : Strategy.values()) {
-                names.add(strategy.name() + suffix);
-                distinct.computeIfAbsent(same.apply(new Run(strategy, suffix)), absent -> new ArrayList<>())
-                        .add(names.getLast());
+                runs.add(new Run(strategy, allBaselines));
             }
         }
-        distinct.forEach((run, sameRuns) -> specs.add(spec(run.strategy(), run.suffix(), sameRuns)));
+        addSpecs(/* isInTime= */ true);
     }
 
-    /// Simulates nothing twice. Fixes change nothing if no machine has any, and neither does an
-    /// unplanned baseline for a fleet that restarts every month, unless a later ring is overtaken by it.
+    /// Simulates nothing twice. It begins with the runs that suffice if no machine is late, and adds others if one is.
     static RunSet distinct(RehearsalPlan plan) {
         if (plan.input().events().stream().anyMatch(FleetEvent.Install.class::isInstance)) {
             // Each run warns in its own name of the installations that it refuses.
             return new RunSet(plan);
         }
-        boolean hasFixes = plan.input().fleet().machines().stream()
-                .map(Machine::facts)
-                .distinct()
-                .anyMatch(facts -> Eligibility.decide(facts).fixable());
-        boolean hasOneRing = plan.input().fleet().policy().rings().size() == 1;
-        return new RunSet(plan, run -> switch (run.strategy()) {
-            case HOTPATCH -> run;
-            case HOTPATCH_AFTER_FIXES -> hasFixes ? run : new Run(Strategy.HOTPATCH, run.suffix());
-            case CUMULATIVE -> hasOneRing ? new Run(Strategy.CUMULATIVE, "") : run;
+        return new RunSet(plan, new EqualRuns(plan)::first);
+    }
+
+    /// Returns those that were not among the specs yet.
+    private List<RunSpec> addSpecs(boolean isInTime) {
+        Map<Run, List<String>> namesByFirst = new LinkedHashMap<>();
+        for (Run run : runs) {
+            namesByFirst
+                    .computeIfAbsent(firstEqual.of(run, isInTime), absent -> new ArrayList<>())
+                    .add(run.name());
+        }
+        List<RunSpec> added = new ArrayList<>();
+        namesByFirst.forEach((first, names) -> {
+            if (simulated.add(first)) {
+                added.add(spec(first, names));
+            }
         });
+        specs.addAll(added);
+        return added;
     }
 
     public RehearsalPlan plan() {
@@ -96,15 +116,21 @@ public final class RunSet {
     private Map<String, RunResult> run(StrategyRunner runner, MachinesAtOnce room, ThreadFactory factory)
             throws InterruptedException {
         Map<String, RunResult> results = new LinkedHashMap<>();
-        names.forEach(name -> results.put(name, null));
+        runs.forEach(run -> results.put(run.name(), null));
         try (ExecutorService threads = Executors.newThreadPerTaskExecutor(factory)) {
             CompletionService<RunResult> running = new ExecutorCompletionService<>(threads);
             int machines = plan.weight();
-            specs.forEach(spec -> running.submit(() -> room.within(machines, () -> runner.run(plan.input(), spec))));
+            Consumer<RunSpec> start =
+                    spec -> running.submit(() -> room.within(machines, () -> runner.run(plan.input(), spec)));
+            specs.forEach(start);
             try {
                 for (int i = 0; i < specs.size(); i++) {
                     RunResult ended = running.take().get();
                     ended.digests().keySet().forEach(name -> results.put(name, ended));
+                    if (ended.digests().containsKey(Run.CUMULATIVE.name()) && !EqualRuns.isInTime(ended.summary())) {
+                        // Their results replace those that this run has stood in for.
+                        addSpecs(/* isInTime= */ false).forEach(start);
+                    }
                 }
             } catch (ExecutionException e) {
                 threads.shutdownNow();
@@ -118,15 +144,17 @@ public final class RunSet {
         return results;
     }
 
-    private RunSpec spec(Strategy strategy, String suffix, List<String> sameRuns) {
+    private RunSpec spec(Run run, List<String> sameRuns) {
         List<Release> releases = new ArrayList<>(plan.overlay());
         releases.addAll(
-                suffix.isEmpty() ? plan.outlook().planned() : plan.outlook().allBaselines());
+                run.allBaselines()
+                        ? plan.outlook().allBaselines()
+                        : plan.outlook().planned());
         return new RunSpec(
                 sameRuns,
                 releases,
                 plan.terms().pricePlan(),
-                plan.terms().detail() && suffix.isEmpty(),
-                new RunProgress(strategy, plan.terms().period()));
+                plan.terms().detail() && !run.allBaselines(),
+                new RunProgress(run.strategy(), plan.terms().period()));
     }
 }
