@@ -145,6 +145,13 @@ public record FleetSetup(
         }
     }
 
+    /// Drafts that give the same fleet file share their plans.
+    private record Checks(Context context, Map<String, ScheduleCheck> byText) {
+        ScheduleCheck of(String text, Fleet fleet) {
+            return byText.computeIfAbsent(text, absent -> new ScheduleCheck(fleet, context));
+        }
+    }
+
     /// @throws InvalidInput if an answer is not acceptable
     public SetupProposal propose(List<Source> files, Context context) {
         return propose(files, context, question -> false);
@@ -233,9 +240,10 @@ public record FleetSetup(
         ScheduledRings scheduled = tables != null && isNew
                 ? new ScheduledRings(this, tables, base(tables), takingTurns(tables), context.month())
                 : null;
+        Checks checks = new Checks(context, new HashMap<>());
         Written written = tables == null || scheduled == null || zone == null || problem != null
                 ? null
-                : best(scheduled::drafts, scheduled, tables, reading, context);
+                : best(scheduled::drafts, scheduled, tables, reading, checks);
         if (written != null && !Source.choices(files).contains(TableChoices.OPTIONAL)) {
             GroupProposal.requireAccepted(
                     GroupAnswers.among(TableEdit.parse(Source.choices(files))),
@@ -250,7 +258,7 @@ public record FleetSetup(
         if (written != null && tables != null && scheduled != null && pace != null) {
             List<Draft> forPrompt = scheduled.promptDrafts();
             boolean sameRings = forPrompt.isEmpty() || forPrompt.contains(written.draft());
-            Written base = sameRings ? written : best(() -> forPrompt, scheduled, tables, reading, context);
+            Written base = sameRings ? written : best(() -> forPrompt, scheduled, tables, reading, checks);
             FleetPaces careful = new FleetPaces(written.fleet(), context.month(), context.vendor());
             FleetPaces prompt = sameRings ? careful : new FleetPaces(base.fleet(), context.month(), context.vendor());
             if (tables.machines().size() <= PLANNED_MACHINES_MAX) {
@@ -262,14 +270,14 @@ public record FleetSetup(
             if (pace == Pace.PROMPT) {
                 Policy policy = paced(base.draft().policy(), prompt.policy(pace));
                 Draft paced = new Draft(policy, base.draft().notes(), List.of());
-                written = written(paced, scheduled, tables, reading, context);
+                written = written(paced, scheduled, tables, reading, checks);
             }
         }
         List<Message> notes = new ArrayList<>();
         if (written != null && tables != null && scheduled != null) {
             notes.addAll(notes(written));
             notes.addAll(scheduleNotes(written, scheduled));
-            costOfOwnRings(written, scheduled, tables, reading, context).ifPresent(notes::add);
+            costOfOwnRings(written, scheduled, tables, reading, checks).ifPresent(notes::add);
         }
         Fleet result = written == null ? tables : written.fleet();
         return new SetupProposal(
@@ -330,12 +338,12 @@ public record FleetSetup(
 
     /// Where the set-up departs from the user's groups, what a ring for each would cost.
     private Optional<Message> costOfOwnRings(
-            Written chosen, ScheduledRings scheduled, Fleet tables, TableReading reading, Context context) {
+            Written chosen, ScheduledRings scheduled, Fleet tables, TableReading reading, Checks checks) {
         List<String> order = scheduled.declinedOrder(chosen.draft());
         if (order.isEmpty() || chosen.check().isEmpty()) {
             return Optional.empty();
         }
-        ScheduleCheck other = written(scheduled.inOrder(order), scheduled, tables, reading, context)
+        ScheduleCheck other = written(scheduled.inOrder(order), scheduled, tables, reading, checks)
                 .check()
                 .orElseThrow();
         return other.month(0)
@@ -371,12 +379,12 @@ public record FleetSetup(
             ScheduledRings scheduled,
             Fleet tables,
             TableReading reading,
-            Context context) {
+            Checks checks) {
         requireAnswers(scheduled, tables);
         List<Draft> drafts = candidates.get();
         Map<Draft, Written> known = new HashMap<>();
         Function<Draft, Written> files =
-                draft -> known.computeIfAbsent(draft, unused -> written(draft, scheduled, tables, reading, context));
+                draft -> known.computeIfAbsent(draft, unused -> written(draft, scheduled, tables, reading, checks));
         Written first = files.apply(drafts.getFirst());
         if (first.check().isEmpty()) {
             return first;
@@ -385,8 +393,7 @@ public record FleetSetup(
                 drafts, scheduled, draft -> files.apply(draft).check().orElseThrow()));
     }
 
-    private Written written(
-            Draft draft, ScheduledRings scheduled, Fleet tables, TableReading reading, Context context) {
+    private Written written(Draft draft, ScheduledRings scheduled, Fleet tables, TableReading reading, Checks checks) {
         String text = text(draft.policy(), tables, scheduled.hasGroups(), Set.of());
         Fleet result = reading.read(text);
         if (!services.rolesApart().isEmpty()) {
@@ -395,8 +402,7 @@ public record FleetSetup(
             result = reading.read(text);
         }
         boolean isPlanned = result.machines().size() <= PLANNED_MACHINES_MAX;
-        return new Written(
-                draft, text, result, isPlanned ? Optional.of(new ScheduleCheck(result, context)) : Optional.empty());
+        return new Written(draft, text, result, isPlanned ? Optional.of(checks.of(text, result)) : Optional.empty());
     }
 
     private List<Message> notes(Written written) {

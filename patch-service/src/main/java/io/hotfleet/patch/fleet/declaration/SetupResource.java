@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestForm;
@@ -50,6 +51,7 @@ class SetupResource {
     /// A set-up keeps its fleet in memory while others are read. [SetupPlans] plans only two, so a turn is soon free.
     private final Turns inMemory = new Turns(4, "Other set-ups are still being read.");
 
+    private final RecentProposals recent = new RecentProposals();
     private final Fleets fleets;
     private final DeclarationService declarations;
     private final CurrentCaller caller;
@@ -151,8 +153,12 @@ class SetupResource {
                 clock.instant(),
                 named -> setup.zone() == null ? livePolicy(form, named, files) : Optional.empty(),
                 new SetupPlans(() -> plans.deadline(caller.hasLeft())));
-        return inMemory.take(
+        Supplier<SetupProposal> work = () -> inMemory.take(
                 WAIT_MAX, () -> FleetFiles.reading(() -> setup.propose(files, context, question -> accepts)));
+        // Without a zone nothing is planned, and the result depends on the live fleet.
+        return setup.zone() == null
+                ? work.get()
+                : recent.orCompute(RecentProposals.Input.of(setup, accepts, files, context), context.now(), work);
     }
 
     /// Only a fleet file or the request names a fleet; the default name must not find one.
