@@ -9,6 +9,7 @@ import io.hotfleet.domain.apply.ProtectionOutcome;
 import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.month.AwaitedDecision;
 import io.hotfleet.planner.month.DecisionOption;
 import io.hotfleet.rest.client.CallRefused;
@@ -25,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -66,7 +69,7 @@ class DecisionResource {
 
     private record Chosen(Decision decision, Option option) {}
 
-    /// The plan without any change, which every preview computes, is the forecast for waiting.
+    /// The plan without any change, which only the first preview computes, is the forecast for waiting.
     @GET
     public TemplateInstance figures(@PathParam("fleet") String fleet) {
         List<Forecast> forecasts = new ArrayList<>();
@@ -75,7 +78,11 @@ class DecisionResource {
             ProtectionOutcome unchanged = null;
             for (Option option : decision.options()) {
                 if (option.needsAction()) {
-                    ChangePreview effect = forecast(fleet, new Chosen(decision, option), forecasts.isEmpty());
+                    Chosen chosen = new Chosen(decision, option);
+                    ChangePreview effect = unchanged == null
+                            ? forecast(fleet, chosen, forecasts.isEmpty())
+                            : preview(fleet, chosen, false, confirmations::outcome)
+                                    .effect();
                     forecasts.add(new Forecast(
                             slot(map, decision, option), effect == null ? null : effect.outcome(), effect == null));
                     unchanged = unchanged == null && effect != null ? effect.outcomeBefore() : unchanged;
@@ -155,11 +162,18 @@ class DecisionResource {
     }
 
     private OptionPage preview(String fleet, Chosen chosen, boolean outdated) {
+        return preview(fleet, chosen, outdated, confirmations::effect);
+    }
+
+    private OptionPage preview(
+            String fleet,
+            Chosen chosen,
+            boolean outdated,
+            BiFunction<String, PreviewRequest, Optional<ChangePreview>> request) {
         ChangePreview effect = null;
         Rejection refusal = Rejection.NONE;
         try {
-            effect = confirmations
-                    .effect(fleet, chosen.option().offered().preview())
+            effect = request.apply(fleet, chosen.option().offered().preview())
                     .map(whole -> withoutRepetitions(whole, chosen))
                     .orElseGet(Confirmations::unavailable);
         } catch (CallRefused refused) {

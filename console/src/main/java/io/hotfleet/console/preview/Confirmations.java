@@ -29,6 +29,12 @@ public class Confirmations {
     private final Previews previews;
     private final Viewer viewer;
 
+    private enum Extent {
+        WITHOUT_PLANS,
+        ONLY_OUTCOME,
+        WHOLE
+    }
+
     Confirmations(@RestClient Previews previews, Viewer viewer) {
         this.previews = previews;
         this.viewer = viewer;
@@ -69,7 +75,7 @@ public class Confirmations {
     /// @param shown the fingerprint of the confirmed preview, or `true` if that had none
     private boolean isCurrent(String fleet, PreviewRequest change, String shown) {
         return shown.equals("true")
-                || effect(fleet, change, /* withoutPlans= */ true)
+                || effect(fleet, change, Extent.WITHOUT_PLANS)
                         .map(now -> shown.equals(now.fingerprint()))
                         .orElse(true);
     }
@@ -78,12 +84,18 @@ public class Confirmations {
     ///
     /// @throws CallRefused if the change is invalid
     public Optional<ChangePreview> effect(String fleet, PreviewRequest change) {
-        return effect(fleet, change, /* withoutPlans= */ false);
+        return effect(fleet, change, Extent.WHOLE);
     }
 
-    private Optional<ChangePreview> effect(String fleet, PreviewRequest change, boolean withoutPlans) {
+    /// The same with only the risks and the outcome, for which the unchanged fleet is not planned.
+    public Optional<ChangePreview> outcome(String fleet, PreviewRequest change) {
+        return effect(fleet, change, Extent.ONLY_OUTCOME);
+    }
+
+    private Optional<ChangePreview> effect(String fleet, PreviewRequest change, Extent extent) {
         try {
-            return Optional.of(previews.preview(fleet, withoutPlans, change.body()));
+            return Optional.of(previews.preview(
+                    fleet, extent == Extent.WITHOUT_PLANS, extent == Extent.ONLY_OUTCOME, change.body()));
         } catch (ServiceUnavailable away) {
             return Optional.of(unavailable());
         } catch (CallRefused refused) {

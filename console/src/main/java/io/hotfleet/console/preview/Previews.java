@@ -20,5 +20,6 @@ interface Previews {
     ChangePreview preview(
             @PathParam("fleet") String fleet,
             @QueryParam("withoutPlans") boolean withoutPlans,
+            @QueryParam("onlyOutcome") boolean onlyOutcome,
             Map<String, Object> change);
 }

@@ -140,12 +140,23 @@ public final class LivePlans implements DeclarationPlanner {
 
     @Override
     public Optional<ChangePreview> planned(FleetId fleet, FleetChange change, BooleanSupplier abandoned) {
-        Supplier<ChangeTrial> trial = () -> fleets.read(fleet, in -> {
+        return ifFree(fleet, () -> trial(fleet, (in, live) -> ChangeTrial.of(in, live, change))
+                .preview(deadline(abandoned)));
+    }
+
+    @Override
+    public ChangePreview outcome(FleetId fleet, FleetChange change, BooleanSupplier abandoned) {
+        return ifFree(fleet, () -> trial(fleet, (in, live) -> ChangeTrial.withOneCopy(in, live, change))
+                        .outcome(deadline(abandoned)))
+                .orElseGet(() -> unplanned(fleet, change));
+    }
+
+    private ChangeTrial trial(FleetId fleet, BiFunction<LiveTransaction, LiveContext, ChangeTrial> copying) {
+        return fleets.read(fleet, in -> {
             LiveContext live = PostgresLiveState.context(in, in.known());
             requireWithinLimits(live, new PlanScope.Next(true));
-            return Refusals.translating(() -> ChangeTrial.of(in, live, change));
+            return Refusals.translating(() -> copying.apply(in, live));
         });
-        return ifFree(fleet, () -> trial.get().preview(deadline(abandoned)));
     }
 
     @Override

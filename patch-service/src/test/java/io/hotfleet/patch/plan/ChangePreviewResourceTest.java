@@ -77,6 +77,17 @@ class ChangePreviewResourceTest {
     }
 
     @Test
+    void theOutcomeAloneIsThatOfTheWholePreview() {
+        String change = "{'action': 'RESUME_FLEET'}";
+
+        JsonNode alone = Api.post(fleet + "/change-preview?onlyOutcome=true", json(change))
+                .ok();
+
+        assertThat(alone.get("outcome")).isNotNull().isEqualTo(preview(change).get("outcome"));
+        assertThat(alone.has("outcomeBefore")).isFalse();
+    }
+
+    @Test
     void aCloudWitnessInPlaceOfAFileShareRemovesNoProtection() {
         String change = "{'action': 'SET_WITNESS', 'name': 'c', 'witness': {'witness': '%s'}}";
         Api.put(fleet + "/witnesses/c", json("{'witness': 'file-share', 'witnessHost': 's'}"))

@@ -56,6 +56,12 @@ public record ChangePreview(
         return withoutPlans(risks, List.of(Text.of(why)));
     }
 
+    /// For a caller that compares several changes, and has the outcome without any from the first.
+    public static ChangePreview onlyOutcome(List<Text> risks, ProtectionOutcome outcome) {
+        return new ChangePreview(
+                true, risks, List.of(), List.of(), List.of(), null, null, null, outcome, null, List.of());
+    }
+
     private static ChangePreview withoutPlans(List<Text> risks, List<Text> summary) {
         return new ChangePreview(false, risks, summary, List.of(), List.of(), null, null, null, null, null, List.of());
     }

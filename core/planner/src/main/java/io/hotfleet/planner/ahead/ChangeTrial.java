@@ -145,8 +145,24 @@ public final class ChangeTrial {
 
     /// Only the risks, which need one copy and no plan.
     public static ChangePreview unplanned(FleetTransaction fleet, LiveContext state, FleetChange change) {
+        return withOneCopy(fleet, state, change).risksOnly();
+    }
+
+    /// For [#outcome], which compares nothing.
+    public static ChangeTrial withOneCopy(FleetTransaction fleet, LiveContext state, FleetChange change) {
         InMemoryLiveFleet copy = StateCopy.editable(fleet, state);
-        return new ChangeTrial(change, copy, copy).risksOnly();
+        return new ChangeTrial(change, copy, copy);
+    }
+
+    /// Only the risks and the outcome of a [#preview], without the plan of the unchanged fleet. Call it once.
+    public ChangePreview outcome(BooleanSupplier outOfTime) {
+        MonthProtection protectedAfter = MonthProtection.atStart(changed);
+        UpdatePlan with = RunAhead.schedule(changed, throughNextMonth(), outOfTime);
+        if (outOfTime.getAsBoolean()) {
+            return risksOnly();
+        }
+        return ChangePreview.onlyOutcome(risks, protectedAfter.in(with, concernedMonth(List.of(), with)))
+                .of(Changes.shortened(changes), fingerprint);
     }
 
     private ChangePreview risksOnly() {
@@ -157,8 +173,12 @@ public final class ChangeTrial {
 
     /// Compares the plans for the releases up to next month's. It uses the copies up, so call it once.
     public ChangePreview preview(BooleanSupplier outOfTime) {
+        return preview(throughNextMonth(), outOfTime);
+    }
+
+    private PlanScope throughNextMonth() {
         YearMonth now = YearMonth.from(Minutes.instant(changed.minute()).atZone(ZoneOffset.UTC));
-        return preview(new PlanScope.Through(now.plusMonths(1)), outOfTime);
+        return new PlanScope.Through(now.plusMonths(1));
     }
 
     /// @param outOfTime stays true once it is; a plan that has ended early is not compared

@@ -283,6 +283,13 @@ class DecisionPreviewTest extends FleetStory {
     }
 
     private ChangePreview preview(FleetChange change) {
-        return ChangeTrial.of(fleet, fleet.context(), change).preview(() -> false);
+        ChangePreview whole = ChangeTrial.of(fleet, fleet.context(), change).preview(() -> false);
+        ChangePreview alone =
+                ChangeTrial.withOneCopy(fleet, fleet.context(), change).outcome(() -> false);
+        if (!change.steps().isEmpty()) {
+            assertThat(alone.outcome()).as("without the unchanged fleet's plan").isEqualTo(whole.outcome());
+        }
+        assertThat(alone.risks()).isEqualTo(whole.risks());
+        return whole;
     }
 }

@@ -43,6 +43,9 @@ public interface DeclarationPlanner {
     /// Stores nothing, and takes no lock. The preview has only the risks if the plans exceed a limit or fail.
     ChangePreview preview(FleetId fleet, FleetChange change, BooleanSupplier abandoned);
 
+    /// The same with only the risks and the outcome, which takes one plan instead of two.
+    ChangePreview outcome(FleetId fleet, FleetChange change, BooleanSupplier abandoned);
+
     /// The difference and the risks alone.
     ChangePreview unplanned(FleetId fleet, FleetChange change);
 }

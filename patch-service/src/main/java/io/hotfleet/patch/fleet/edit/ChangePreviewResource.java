@@ -39,8 +39,16 @@ class ChangePreviewResource {
             description =
                     "It lists the old and new values, and compares the plans without and with the change, for the releases up to next month's. An invalid change gets the error of its own operation.")
     public ChangePreview preview(
-            @PathParam("fleet") FleetId fleet, @RestQuery boolean withoutPlans, @NotNull ProposedChange change) {
+            @PathParam("fleet") FleetId fleet,
+            @RestQuery boolean withoutPlans,
+            @RestQuery boolean onlyOutcome,
+            @NotNull ProposedChange change) {
         FleetChange proposed = change.toChange(caller.get().subject());
-        return withoutPlans ? plans.unplanned(fleet, proposed) : plans.preview(fleet, proposed, caller.hasLeft());
+        if (withoutPlans) {
+            return plans.unplanned(fleet, proposed);
+        }
+        return onlyOutcome
+                ? plans.outcome(fleet, proposed, caller.hasLeft())
+                : plans.preview(fleet, proposed, caller.hasLeft());
     }
 }
