@@ -9,18 +9,38 @@ const options = document.getElementById('rehearse');
 const answers = () => document.getElementById('answers');
 // node-simulator runs one of each kind at a time, so a request waits for the one that it replaces.
 const running = new Map();
+// By card, the path of its page, until that is requested.
+const missingPages = new WeakMap();
 
-async function fill(card, view) {
+function enqueue(card, request) {
+  const name = card.dataset.answer;
+  running.set(name, Promise.resolve(running.get(name)).then(() => card.isConnected && request()));
+}
+
+// The summary is the reason if the request has failed.
+async function fetchAnswer(path) {
   const body = new FormData();
   [...new FormData(options)].filter(([name]) => FIELDS.includes(name)).forEach(field => body.append(...field));
   body.set('assumeHotpatching', 'assume' in answers().dataset);
-  const { page } = await load(`/start/answers/${card.dataset.answer}`, { method: 'POST', body }).catch(() => ({}));
+  const { page } = await load(`/start/answers/${path}`, { method: 'POST', body }).catch(() => ({}));
+  return {
+    summary: page?.querySelector('[data-summary], .trouble > p') ?? new Text(document.getElementById('setup').dataset.failed),
+    whole: page?.querySelector('[data-page]'),
+  };
+}
+
+async function fill(card, view) {
+  const { summary, whole } = await fetchAnswer(card.dataset.answer);
   if (card.isConnected) {
-    const summary = page?.querySelector('[data-summary], .trouble > p') ?? new Text(document.getElementById('setup').dataset.failed);
-    const whole = page?.querySelector('[data-page]');
+    const pagePath = summary.dataset?.pageFrom;
     card.querySelector('.summary').replaceChildren(summary);
-    view.replaceChildren(whole ?? summary.cloneNode(true));
-    if (whole) {
+    if (pagePath) {
+      missingPages.set(card, pagePath);
+      requestPage(card, view);
+    } else {
+      view.replaceChildren(whole ?? summary.cloneNode(true));
+    }
+    if (whole || pagePath) {
       card.dataset.state = 'ready';
     } else {
       delete card.dataset.state;
@@ -28,15 +48,35 @@ async function fill(card, view) {
   }
 }
 
+// Loads the page that a card came without, once its view is open. After a failure, the next opening tries again.
+function requestPage(card, view) {
+  const path = missingPages.get(card);
+  if (path && !view.hidden) {
+    missingPages.delete(card);
+    view.replaceChildren(card.querySelector('.summary').dataset.busy);
+    enqueue(card, async () => {
+      const { summary, whole } = await fetchAnswer(path);
+      if (card.isConnected) {
+        view.replaceChildren(whole ?? summary);
+      }
+      if (!whole) {
+        missingPages.set(card, path);
+      }
+    });
+  }
+}
+
 export function requestAnswer(name) {
-  const card = document.querySelector(`[data-answer=${name}]:not([data-state])`);
-  if (card) {
-    const view = document.querySelector(`[data-view=${name}]`);
+  const card = document.querySelector(`[data-answer=${name}]`);
+  const view = document.querySelector(`[data-view=${name}]`);
+  if (card?.dataset.state) {
+    requestPage(card, view);
+  } else if (card) {
     const summary = card.querySelector('.summary');
     card.dataset.state = 'busy';
     summary.replaceChildren();
     view.replaceChildren(summary.dataset.busy);
-    running.set(name, Promise.resolve(running.get(name)).then(() => card.isConnected && fill(card, view)));
+    enqueue(card, () => fill(card, view));
   }
 }
 

@@ -94,7 +94,7 @@ final class StressCommand implements Callable<Integer> {
         Map<String, OutputFile> outputs = options.outputs(inputs);
         Language chosen = options.language.language();
         boolean isOnlyText = folder.isEmpty() && outputs.keySet().equals(Set.of("text/plain"));
-        Detail detail = isOnlyText ? Detail.VERDICTS : Detail.EVIDENCE;
+        Detail detail = isOnlyText ? Detail.TEXT : Detail.EVIDENCE;
         StressReport report = fleet == null ? ofFiles(inputs, detail) : ofLiveFleet(fleet, detail);
         Messages.clear();
         int written = folder.map(evidence -> evidence.write(report, inputs)).orElse(0);

@@ -25,7 +25,8 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jspecify.annotations.NullMarked;
 
-/// The three answers to an upload. Each response has a summary for the answer's card, and its full page.
+/// The three answers to an upload. Each response has a summary for the answer's card, and its full page. The page about
+/// failures takes several times as long as its card, so it is requested when it is opened.
 @NullMarked
 @Path("/start/answers")
 @Consumes(MediaType.MULTIPART_FORM_DATA)
@@ -58,6 +59,8 @@ public class AnswerResource {
             int proposedOnOneHost)
             implements TemplateInstance {}
 
+    record FailuresPage(StressReport report) implements TemplateInstance {}
+
     record Stopping(String name, Subject result) {}
 
     record Nights(UpdatePlan plan, List<PatchNight> nights, List<UpdatePlan.Entry> rows) implements TemplateInstance {}
@@ -82,7 +85,7 @@ public class AnswerResource {
     @Path("failures")
     public TemplateInstance failures(@BeanParam RehearsalForm form) {
         return orReason(() -> {
-            StressReport report = simulator.stress(form.uploads());
+            StressReport report = simulator.stress(form.uploads().attribute("onlyVerdicts", "true", null));
             List<Subject> tested = report.services().stream()
                     .filter(one -> one.survives() != null)
                     .toList();
@@ -99,6 +102,12 @@ public class AnswerResource {
                     .count();
             return new Failures(report, stopping, pairs, tested.size(), untested, assumed, proposedOnOneHost);
         });
+    }
+
+    @POST
+    @Path("failures/page")
+    public TemplateInstance failuresPage(@BeanParam RehearsalForm form) {
+        return orReason(() -> new FailuresPage(simulator.stress(form.uploads())));
     }
 
     /// @param group the names of rings whose patch groups the tables write differently

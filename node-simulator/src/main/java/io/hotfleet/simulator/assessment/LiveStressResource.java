@@ -2,6 +2,7 @@ package io.hotfleet.simulator.assessment;
 
 import io.hotfleet.apply.ApplyResponses;
 import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.rehearsal.stress.FleetStress.Detail;
 import io.hotfleet.rehearsal.stress.LiveStressInput;
 import io.hotfleet.rehearsal.stress.StressedFleet;
 import io.hotfleet.report.stress.StressReport;
@@ -57,7 +58,7 @@ class LiveStressResource {
     @Operation(
             summary = "Run a stress test of a live fleet",
             description =
-                    "It begins with the fleet's present votes, placements and machines that are down. Nothing is changed or stored. One test runs at a time, for at most 100 seconds.")
+                    "It begins with the fleet's present votes, placements and machines that are down. Nothing is changed or stored. One test runs at a time. After 100 seconds it returns what it has, and `omitted` says what is missing.")
     @APIResponse(
             responseCode = "200",
             description = "Which failure stops which cluster or group, and the remedy",
@@ -81,7 +82,8 @@ class LiveStressResource {
         Optional<YearMonth> chosen = StressRunner.month(month);
         LiveStressInput input = input(fleet);
         VendorData data = vendor.current();
-        StressReport report = runner.run(() -> StressedFleet.of(input, data), chosen, data, call.response()::closed);
+        StressReport report =
+                runner.run(() -> StressedFleet.of(input, data), chosen, data, Detail.EVIDENCE, call.response()::closed);
         return Documents.response(new StressSections(report).document(language), request);
     }
 

@@ -4,6 +4,7 @@ import io.hotfleet.assessment.Assessments;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.rehearsal.stress.FleetStress.Detail;
 import io.hotfleet.rehearsal.stress.StressedFleet;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressSections;
@@ -72,6 +73,13 @@ class StressResource {
 
         @RestForm
         @Schema(
+                description =
+                        "Whether to end after the verdicts, which take a fraction of the time. `omitted` then says what is missing.",
+                enumeration = {"true", "false"})
+        public @Nullable String onlyVerdicts;
+
+        @RestForm
+        @Schema(
                 description = "The language of text and HTML.",
                 enumeration = {"en", "de"})
         public @Nullable String lang;
@@ -84,7 +92,7 @@ class StressResource {
     @Operation(
             summary = "Run a stress test of uploaded fleet files",
             description =
-                    "Tries every single failure at every distinct moment of the patch night. Nothing is stored. One test runs at a time, for at most 100 seconds.")
+                    "Tries every single failure at every distinct moment of the patch night. Nothing is stored. One test runs at a time. After 100 seconds it returns what it has, and `omitted` says what is missing.")
     @APIResponse(
             responseCode = "200",
             description = "Which failure stops which cluster or group, and the remedy",
@@ -96,10 +104,11 @@ class StressResource {
     public Response run(@BeanParam StressForm form, @Context Request request, @Context RoutingContext call) {
         Language language = Documents.language(form.lang);
         Optional<YearMonth> month = StressRunner.month(form.month);
+        Detail detail = StressRunner.detail(form.onlyVerdicts);
         List<Source> sources = Uploads.sources(form.files, form.columns);
         VendorData data = vendor.current().withReleases(Uploads.releases(form.releases));
         Fleet files = Uploads.reading(() -> new Assessments(data).fleet(sources, false));
-        StressReport report = runner.run(() -> StressedFleet.of(files), month, data, call.response()::closed);
+        StressReport report = runner.run(() -> StressedFleet.of(files), month, data, detail, call.response()::closed);
         return Documents.response(new StressSections(report).document(language), request);
     }
 }

@@ -198,6 +198,23 @@ class CheckResourceTest {
     }
 
     @Test
+    void aStressTestOfTheVerdictsSaysWhatItOmits() {
+        given().multiPart("files", "fleet.yaml", FLEET)
+                .multiPart("onlyVerdicts", "true")
+                .post("/api/v1/stress-tests")
+                .then()
+                .statusCode(200)
+                .body("omitted.from", equalTo("REMEDIES"))
+                .body("omitted.outOfTime", equalTo(false));
+        given().multiPart("files", "fleet.yaml", FLEET)
+                .multiPart("onlyVerdicts", "perhaps")
+                .post("/api/v1/stress-tests")
+                .then()
+                .statusCode(400)
+                .body(containsString("onlyVerdicts"));
+    }
+
+    @Test
     void aStressTestNeedsTheUpdatesOfItsMonthAndOfTheOneBefore() {
         given().multiPart("files", new File("../examples/stress/two-sites.yaml"))
                 .post("/api/v1/stress-tests")

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.rehearsal.stress.FleetStress.Detail;
 import io.hotfleet.rehearsal.stress.StressedFleet;
+import io.hotfleet.report.stress.StressOmission;
+import io.hotfleet.report.stress.StressOmission.Part;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.rest.ProblemException;
 import java.time.Instant;
@@ -27,13 +30,23 @@ class StressRunnerTest {
     }
 
     @Test
-    void theTimeLimitEndsATestOfOneSubject() {
-        BooleanSupplier waitsLong = () -> {
-            now = now.plusSeconds(21);
+    void aTestThatIsOutOfTimeReturnsWhatItHas() {
+        StressReport report = run(waitingUntil(101));
+
+        assertThat(report.omitted()).isEqualTo(StressOmission.of(Part.VERDICTS, true));
+        assertThat(report.subjects()).map(StressReport.Subject::name).containsExactly("c");
+    }
+
+    @Test
+    void aTestEndsBeforeTheConsoleStopsWaiting() {
+        assertThatThrownBy(() -> run(waitingUntil(116))).hasMessageContaining("in 100 seconds");
+    }
+
+    private BooleanSupplier waitingUntil(int seconds) {
+        return () -> {
+            now = Instant.EPOCH.plusSeconds(seconds);
             return false;
         };
-
-        assertThatThrownBy(() -> run(waitsLong)).hasMessageContaining("in 100 seconds");
     }
 
     private StressReport run(BooleanSupplier hasHungUp) {
@@ -41,6 +54,7 @@ class StressRunnerTest {
                 () -> StressedFleet.of(Sources.read("clusters: [{name: c, nodes: 4}]")),
                 Optional.empty(),
                 VendorFiles.shipped(),
+                Detail.EVIDENCE,
                 hasHungUp);
     }
 }

@@ -40,6 +40,22 @@ public enum StressText implements MessageCode {
             "add {0} synchronous {0|replica|replicas}", "{0} {0|synchrones Replikat|synchrone Replikate} hinzufügen"),
     STRESS_ELSEWHERE("{0} in another place", "{0}, an einem anderen Ort"),
     STRESS_TOO_LARGE("it depends on more than {0} machines", "es hängt von mehr als {0} Computern ab"),
+    STRESS_NO_TIME_LEFT("the time ran out before its turn", "die Zeit war vorher abgelaufen"),
+    STRESS_OUT_OF_TIME(
+            "The time ran out, so this result is incomplete. {0} The command hotfleet stress has no time limit.",
+            "Die Zeit ist abgelaufen, daher ist dieses Ergebnis unvollständig. {0} Der Befehl hotfleet stress hat kein Zeitlimit."),
+    STRESS_LACKS_VERDICTS(
+            "Some services were not tested, and neither were remedies and faulty updates.",
+            "Einige Dienste wurden nicht getestet, ebenso wenig Abhilfen und fehlerhafte Updates."),
+    STRESS_LACKS_REMEDIES(
+            "Remedies and faulty updates were not tested.", "Abhilfen und fehlerhafte Updates wurden nicht getestet."),
+    STRESS_LACKS_FAULTY(
+            "Not all faulty updates were tested, and the risk of a year is unknown.",
+            "Nicht alle fehlerhaften Updates wurden getestet, und das Risiko eines Jahres ist unbekannt."),
+    STRESS_LACKS_EVIDENCE(
+            "Some pictures and scenarios with remedies are missing.",
+            "Einige Bilder und Szenarien mit Abhilfen fehlen."),
+    STRESS_FAULTY_UNTRIED("Not tested: {0}", "Nicht getestet: {0}"),
     STRESS_ONLY_CONTROLLER(
             "{0} is the only known controller of its domain, so each restart stops that domain",
             "{0} ist der einzige bekannte Controller seiner Domäne, daher legt jeder Neustart diese Domäne still"),

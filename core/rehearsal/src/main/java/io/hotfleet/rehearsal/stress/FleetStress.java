@@ -17,8 +17,11 @@ import io.hotfleet.inventory.Scenario;
 import io.hotfleet.rehearsal.scenario.CheckedScenario;
 import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.rehearsal.scenario.InMemoryScenario;
+import io.hotfleet.rehearsal.stress.FailureGrid.Grade;
 import io.hotfleet.rehearsal.stress.FleetTrials.Trial;
 import io.hotfleet.report.section.WarningDigest;
+import io.hotfleet.report.stress.StressOmission;
+import io.hotfleet.report.stress.StressOmission.Part;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.wording.Language;
 import java.time.YearMonth;
@@ -51,11 +54,16 @@ public final class FleetStress {
 
     /// What a report contains.
     public enum Detail {
-        /// All that its text shows.
+        /// Which failure stops which service. It has the remedies only if a summary of the verdicts depends on them.
         VERDICTS,
+        /// All that its text shows, which includes the remedies and the faulty updates.
+        TEXT,
         /// Also the pictures and the scenarios with remedies, each of which costs a whole run.
         EVIDENCE
     }
+
+    /// @param missing the first part that is incomplete
+    private record Tried(List<Trial> trials, MoveList moves, Optional<Part> missing) {}
 
     private FleetStress(
             StressedFleet fleet, StressMonths months, VendorData vendor, StressWorkers workers, Detail detail) {
@@ -71,6 +79,11 @@ public final class FleetStress {
     @FunctionalInterface
     public interface Progress {
         void reached(int percent, String subject);
+
+        /// Once this is true, the test runs no further simulation, and reports what it has.
+        default boolean isOutOfTime() {
+            return false;
+        }
     }
 
     public static StressReport run(Fleet files, Optional<YearMonth> month, VendorData vendor, Progress progress) {
@@ -107,9 +120,17 @@ public final class FleetStress {
             refusal(bed, months, vendor.catalogue())
                     .ifPresentOrElse(why -> untested.add(writer.notTested(beds, bed, why)), () -> testable.add(bed));
         }
-        FleetTrials.Result tried = new FleetTrials(beds, months, vendor, workers).run(testable);
+        FleetTrials trials = new FleetTrials(beds, months, vendor, workers);
+        FleetTrials.Verdicts verdicts = trials.verdicts(testable);
+        verdicts.late().forEach(bed -> untested.add(writer.notTested(beds, bed, StressText.STRESS_NO_TIME_LEFT.of())));
+        Tried tried = afterVerdicts(trials, verdicts, beds);
+        boolean wereTrialsCut = workers.isOutOfTime();
+
         List<SubjectResult> results = written(tried.trials());
         List<StressReport.Subject> subjects = withPictures(results);
+        Optional<StressOmission> omitted = tried.missing()
+                .map(part -> StressOmission.of(part, wereTrialsCut))
+                .or(this::omittedEvidence);
         long worse = subjects.stream()
                 .takeWhile(subject -> subject.stoppedByPatching() || subject.minutesAtRisk() == null)
                 .count();
@@ -122,14 +143,65 @@ public final class FleetStress {
                 files.name(),
                 months.tested().toString(),
                 subjects,
-                StressYear.of(services, files.policy(), months.tested(), vendor.catalogue()),
+                tried.missing().isPresent()
+                        ? null
+                        : StressYear.of(services, files.policy(), months.tested(), vendor.catalogue()),
                 Diagnostic.messages(warnings),
                 notes(files),
                 !months.tested().equals(months.baseline()),
                 proposed,
                 serversWithoutService(subjects, proposed),
                 tried.moves().written(),
-                tried.moves().endangered());
+                tried.moves().endangered(),
+                omitted.orElse(null));
+    }
+
+    /// Runs the further stages that were requested, as far as the time lasts.
+    private Tried afterVerdicts(FleetTrials trials, FleetTrials.Verdicts verdicts, TestBeds beds) {
+        if (!verdicts.late().isEmpty()) {
+            return new Tried(verdicts.trials(), MoveList.empty(), Optional.of(Part.VERDICTS));
+        }
+        boolean needsRemedies = detail != Detail.VERDICTS || workers.run(() -> summaryNeedsRemedies(verdicts, beds));
+        Optional<FleetTrials.Remedies> remedies = needsRemedies ? trials.remedies(verdicts.trials()) : Optional.empty();
+        if (remedies.isEmpty()) {
+            return new Tried(verdicts.trials(), MoveList.empty(), Optional.of(Part.REMEDIES));
+        }
+        MoveList moves = remedies.get().moves();
+        if (detail == Detail.VERDICTS) {
+            return new Tried(remedies.get().trials(), moves, Optional.of(Part.FAULTY_UPDATES));
+        }
+        List<Trial> all = trials.withFaults(remedies.get().trials());
+        boolean isWhole =
+                all.stream().allMatch(trial -> trial.outcome().faults().isPresent());
+        return new Tried(all, moves, isWhole ? Optional.empty() : Optional.of(Part.FAULTY_UPDATES));
+    }
+
+    /// A summary names the remedy of the only endangered service. It also counts the verdicts that assume something,
+    /// and a remedy can replace the assumption of an anti-affinity rule. One service's moves depend on all others.
+    private boolean summaryNeedsRemedies(FleetTrials.Verdicts verdicts, TestBeds beds) {
+        List<Trial> failing = verdicts.trials().stream()
+                .filter(trial -> !beds.isAuxiliary(trial.subject().bed()))
+                .filter(trial -> trial.outcome().grid().night.obstacle.isEmpty())
+                .filter(trial -> trial.outcome().grid().grade() != Grade.SURVIVES)
+                .toList();
+        long endangered = failing.stream()
+                .filter(trial -> trial.outcome().grid().grade().isEndangered())
+                .count();
+        if (endangered == 1) {
+            return true;
+        }
+        List<TestBed> assumingRule = failing.stream()
+                .map(Trial::subject)
+                .filter(new VerdictAssumptions(fleet)::isOnlyOfRule)
+                .map(StressSubject::bed)
+                .toList();
+        return !assumingRule.isEmpty() && new ProposedMoves(beds).concernAny(assumingRule);
+    }
+
+    private Optional<StressOmission> omittedEvidence() {
+        return detail == Detail.EVIDENCE && workers.isOutOfTime()
+                ? Optional.of(StressOmission.of(Part.EVIDENCE, true))
+                : Optional.empty();
     }
 
     private int serversWithoutService(List<StressReport.Subject> subjects, List<StressReport.ProposedGroup> proposed) {
@@ -158,7 +230,8 @@ public final class FleetStress {
     }
 
     private List<SubjectResult> writtenAlike(List<Trial> alike) {
-        SubjectEvidence evidence = new SubjectEvidence(alike.getFirst().outcome(), vendor, detail);
+        SubjectEvidence evidence = new SubjectEvidence(
+                alike.getFirst().outcome(), vendor, () -> detail == Detail.EVIDENCE && !workers.isOutOfTime());
         List<SubjectResult> results = new ArrayList<>();
         for (Trial trial : alike) {
             StressWorkers.checkCancelled();
@@ -170,16 +243,20 @@ public final class FleetStress {
     private List<StressReport.Subject> withPictures(List<SubjectResult> results) {
         int count = detail == Detail.EVIDENCE ? Math.min(results.size(), PICTURES_MAX) : 0;
         List<SubjectResult> drawn = results.subList(0, count);
-        Optional<EndedScenario> wholeNight = drawn.stream()
+        List<Scenario> firstStopped = drawn.stream()
                 .map(SubjectResult::grid)
                 .filter(FailureGrid::isStoppedByPatching)
-                .findFirst()
-                .flatMap(grid -> workers.run(
-                        () -> wholeNight(Scenario.of(grid.night.scenario.start().fleet()))));
-        List<StressReport.Subject> subjects =
-                workers.map(drawn, result -> result.written().name(), 100, result -> result.written()
-                        .with(new SubjectPicture(result.subject().bed(), result.grid(), vendor).draw(wholeNight)));
-        results.stream().skip(drawn.size()).forEach(result -> subjects.add(result.written()));
+                .limit(1)
+                .map(grid -> Scenario.of(grid.night.scenario.start().fleet()))
+                .toList();
+        Optional<EndedScenario> wholeNight =
+                workers.mapInTime(firstStopped, unnamed -> "", 0, this::wholeNight).stream()
+                        .flatMap(Optional::stream)
+                        .findFirst();
+        List<StressReport.Subject> subjects = new ArrayList<>(
+                workers.mapInTime(drawn, result -> result.written().name(), 100, result -> result.written()
+                        .with(new SubjectPicture(result.subject().bed(), result.grid(), vendor).draw(wholeNight))));
+        results.subList(subjects.size(), results.size()).forEach(result -> subjects.add(result.written()));
         return subjects;
     }
 

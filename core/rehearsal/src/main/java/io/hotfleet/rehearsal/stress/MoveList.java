@@ -29,6 +29,10 @@ final class MoveList {
 
     private MoveList() {}
 
+    static MoveList empty() {
+        return new MoveList();
+    }
+
     /// @param beds of the fleet without the moves
     /// @param grids judges beds, and keeps their order
     static MoveList tested(

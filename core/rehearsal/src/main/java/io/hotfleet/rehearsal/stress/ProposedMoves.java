@@ -25,6 +25,10 @@ final class ProposedMoves {
                 .forEach(move -> byGuest.put(move.machine(), move));
     }
 
+    boolean concernAny(List<TestBed> beds) {
+        return beds.stream().anyMatch(bed -> !of(bed).isEmpty());
+    }
+
     List<GuestMove> of(TestBed bed) {
         List<GuestMove> moves = new ArrayList<>();
         for (Domain from : bed.domains()) {

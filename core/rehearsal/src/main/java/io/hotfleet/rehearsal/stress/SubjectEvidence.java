@@ -21,17 +21,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /// Writes the weaknesses of one shape as scenario files, with the names of each of its subjects. Not thread-safe.
 final class SubjectEvidence {
     private final SubjectTrials.Outcome outcome;
     private final VendorData vendor;
-    private final FleetStress.Detail detail;
+    private final BooleanSupplier confirmsRemedies;
     /// Whether the file with the remedy passes, by the cure that it was written for.
     private final Map<Cure<?>, Boolean> passes = new HashMap<>();
 
-    SubjectEvidence(SubjectTrials.Outcome outcome, VendorData vendor, FleetStress.Detail detail) {
-        this.detail = detail;
+    /// @param confirmsRemedies whether to run a file with a remedy, without which it is omitted
+    SubjectEvidence(SubjectTrials.Outcome outcome, VendorData vendor, BooleanSupplier confirmsRemedies) {
+        this.confirmsRemedies = confirmsRemedies;
         this.outcome = outcome;
         this.vendor = vendor;
     }
@@ -114,7 +116,7 @@ final class SubjectEvidence {
         Remedy remedy = cure.get().recipe().applyTo(subject);
         String fixed = file.apply(remedy.bed(), "Passes with this remedy: %s.".formatted(remedy.words()));
         boolean isConfirmed =
-                detail == FleetStress.Detail.EVIDENCE && passes.computeIfAbsent(cure.get(), absent -> passes(fixed));
+                confirmsRemedies.getAsBoolean() && passes.computeIfAbsent(cure.get(), absent -> passes(fixed));
         return new Weakness(
                 words.toString(),
                 words,

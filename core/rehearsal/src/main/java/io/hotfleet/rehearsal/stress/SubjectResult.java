@@ -14,14 +14,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The outcome of a shape's trials for one of its subjects, with that subject's names.
-///
-/// @param faultyBaseline whether a faulty update with a restart stops it
-record SubjectResult(
-        StressSubject subject,
-        FailureGrid grid,
-        SubjectTrials.MonthlyRisk risk,
-        boolean faultyBaseline,
-        StressReport.Subject written) {
+record SubjectResult(StressSubject subject, SubjectTrials.Outcome outcome, StressReport.Subject written) {
+    FailureGrid grid() {
+        return outcome.grid();
+    }
+
+    /// Only after the faulty updates, which run both kinds of month.
+    SubjectTrials.MonthlyRisk risk() {
+        return outcome.faults().orElseThrow().risk();
+    }
+
+    /// Whether a faulty update with a restart stops it.
+    boolean faultyBaseline() {
+        return outcome.faulty().stream().anyMatch(trial -> !trial.isHotpatch());
+    }
+
     /// Writes the results of a fleet's subjects.
     record Writer(StressedFleet fleet, VendorData vendor) {
         StressReport.Subject notTested(TestBeds beds, TestBed bed, Message why) {
@@ -33,7 +40,9 @@ record SubjectResult(
             TestBed bed = subject.bed();
             FailureGrid grid = outcome.grid();
             boolean isTested = grid.night.obstacle.isEmpty();
+            boolean hasTriedFaults = isTested && outcome.faults().isPresent();
             Optional<Weakness> faulty = evidence.faultyUpdate(subject);
+            Optional<Long> crashMinutes = outcome.faults().flatMap(SubjectTrials.Faults::crashMinutes);
             Optional<StressReport.Advice> free = outcome.free().map(cure -> advice(subject, cure, Remedy::words));
             String remedy = Stream.concat(
                             outcome.cure().map(Cure::recipe).stream(), outcome.faultyCure().map(Cure::recipe).stream())
@@ -48,7 +57,7 @@ record SubjectResult(
                     !grid.whenQuiet().isEmpty(),
                     grid.isStoppedByPatching(),
                     grid.grade() == Grade.PAIR,
-                    isTested ? faulty.isEmpty() : null,
+                    hasTriedFaults ? faulty.isEmpty() : null,
                     grid.cases(),
                     grid.failedCases(),
                     grid.minutesAtRisk().orElse(null),
@@ -65,7 +74,7 @@ record SubjectResult(
                                     free.filter(StressReport.Advice::antiAffinity)
                                             .isPresent()),
                     grid.isStoppedByPatching() ? grid.outageMinutes() : 0,
-                    outcome.crashMinutes().filter(minutes -> faulty.isEmpty()).orElse(null),
+                    crashMinutes.filter(minutes -> faulty.isEmpty()).orElse(null),
                     free.orElse(null),
                     outcome.withMachines()
                             .map(cure ->
@@ -73,14 +82,9 @@ record SubjectResult(
                             .orElse(null),
                     places(subject, grid),
                     subject.beds().hostsHeldBy(bed),
-                    outcome.crashMinutes().orElse(null),
+                    crashMinutes.orElse(null),
                     subject.beds().isAuxiliary(bed));
-            return new SubjectResult(
-                    subject,
-                    grid,
-                    outcome.risk(),
-                    outcome.faulty().stream().anyMatch(trial -> !trial.isHotpatch()),
-                    written);
+            return new SubjectResult(subject, outcome, written);
         }
 
         private boolean isClaimed(TestBed bed) {

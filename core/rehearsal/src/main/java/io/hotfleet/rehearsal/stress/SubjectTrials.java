@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// All trials of one subject: its failures, its faulty updates, and both again with remedies.
+/// The trials of one subject that follow its verdict: remedies, and then faulty updates with their own remedies.
 final class SubjectTrials {
     private final StressSubject subject;
     private final FailureGrid grid;
@@ -25,22 +25,43 @@ final class SubjectTrials {
     private final FaultyTrials faultyTrials;
     private final Map<List<Object>, PatchNight> nights = new HashMap<>();
 
-    /// It holds for every subject of the same shape.
+    /// What is known of a subject so far. It holds for every subject of the same shape.
     ///
+    /// @param tried the one of them with which it was found
     /// @param withMachines includes the free remedy
-    /// @param crashMinutes see [FaultyLimit]; empty unless it survives the faulty updates that stop Windows
+    /// @param faults empty until they have been tried
     record Outcome(
+            StressSubject tried,
             FailureGrid grid,
             Optional<Cure<FailureGrid>> free,
             Optional<Cure<FailureGrid>> withMachines,
-            List<FaultyTrial> faulty,
-            Optional<Cure<List<FaultyTrial>>> faultyCure,
-            Optional<Long> crashMinutes,
-            MonthlyRisk risk) {
+            Optional<Faults> faults) {
+        static Outcome ofVerdict(StressSubject tried, FailureGrid grid) {
+            return new Outcome(tried, grid, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
         Optional<Cure<FailureGrid>> cure() {
             return free.or(() -> withMachines);
         }
+
+        /// The faulty updates that are known to stop it.
+        List<FaultyTrial> faulty() {
+            return faults.map(Faults::failing).orElse(List.of());
+        }
+
+        Optional<Cure<List<FaultyTrial>>> faultyCure() {
+            return faults.flatMap(Faults::cure);
+        }
     }
+
+    /// The results of a month with a baseline and of one with a hotpatch.
+    ///
+    /// @param crashMinutes see [FaultyLimit]; empty unless it survives the faulty updates that stop Windows
+    record Faults(
+            List<FaultyTrial> failing,
+            Optional<Cure<List<FaultyTrial>>> cure,
+            Optional<Long> crashMinutes,
+            MonthlyRisk risk) {}
 
     /// The minutes at risk in a month with a baseline, and in one with a hotpatch.
     record MonthlyRisk(long baseline, long hotpatch) {
@@ -66,11 +87,16 @@ final class SubjectTrials {
         nights.put(List.of(subject.bed(), months.tested()), grid.night);
     }
 
-    Outcome run() {
+    Outcome withRemedies() {
         RemedySearch search = new RemedySearch(subject, grid, bed -> night(bed, months.tested()));
         Optional<Cure<FailureGrid>> free = search.free();
         Optional<Cure<FailureGrid>> withMachines =
                 search.withMachines(free.map(Cure::recipe).orElse(Recipe.NONE));
+        return new Outcome(subject, grid, free, withMachines, Optional.empty());
+    }
+
+    /// @param remedied the result of [#withRemedies] for the same subject and grid
+    Outcome withFaults(Outcome remedied) {
         boolean isTested = grid.night.obstacle.isEmpty();
         List<FaultyTrial> faulty = isTested ? faultyTrials.failing(subject.bed(), this::night) : List.of();
         boolean survivesCrashes =
@@ -79,18 +105,14 @@ final class SubjectTrials {
         boolean needsCure = grid.isStoppedByPatching()
                 || grid.whenQuiet().stream()
                         .anyMatch(failure -> failure.machines(subject.bed()).size() == 1);
-        Recipe first = free.or(() -> withMachines)
-                .filter(found -> needsCure)
-                .map(Cure::recipe)
-                .orElse(Recipe.NONE);
-        return new Outcome(
-                grid,
-                free,
-                withMachines,
+        Recipe first =
+                remedied.cure().filter(found -> needsCure).map(Cure::recipe).orElse(Recipe.NONE);
+        Faults faults = new Faults(
                 faulty,
                 faultyCure(faulty, first),
                 survivesCrashes ? Optional.of(faultyTrials.crashMinutes(subject.bed(), this::night)) : Optional.empty(),
                 risk(grid));
+        return new Outcome(subject, grid, remedied.free(), remedied.withMachines(), Optional.of(faults));
     }
 
     private MonthlyRisk risk(FailureGrid tested) {

@@ -58,6 +58,11 @@ record VerdictAssumptions(StressedFleet fleet) {
         return all;
     }
 
+    /// Whether it assumes nothing once its free remedy asks for an anti-affinity rule, but that rule otherwise.
+    boolean isOnlyOfRule(StressSubject subject) {
+        return vSphereRule(subject.bed()).isPresent() && of(subject, true).isEmpty();
+    }
+
     private Message oneDomain(TestBed bed) {
         return fleet.files().diagnostics().stream()
                 .filter(warning -> warning.code() == DiagnosticCode.DOMAIN_COLUMN_UNREAD)

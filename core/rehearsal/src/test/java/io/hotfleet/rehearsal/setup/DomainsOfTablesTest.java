@@ -199,7 +199,7 @@ class DomainsOfTablesTest {
                 StressedFleet.of(fleet),
                 Optional.empty(),
                 VendorFiles.shipped(),
-                FleetStress.Detail.VERDICTS,
+                FleetStress.Detail.TEXT,
                 (percent, subject) -> {});
     }
 

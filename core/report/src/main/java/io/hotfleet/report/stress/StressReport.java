@@ -19,7 +19,10 @@ public record StressReport(
         @Schema(description = "The clusters and groups, the most endangered first.")
         List<Subject> subjects,
 
-        @Schema(description = "The risk of a year with the planned baselines.")
+        @Schema(
+                description =
+                        "The risk of a year with the planned baselines; null unless all faulty updates were tested.")
+        @Nullable
         Year year,
 
         @Schema(description = "What was wrong with the files.")
@@ -43,7 +46,12 @@ public record StressReport(
         @Schema(
                 description =
                         "The services, other than pairs, that can still be stopped after all free remedies; empty without moves.")
-        List<String> endangeredAfterMoves) {
+        List<String> endangeredAfterMoves,
+
+        @Schema(description = "What the report lacks; absent if it is whole.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable
+        StressOmission omitted) {
     @Schema(name = "StressSubject")
     @JsonInclude(JsonInclude.Include.ALWAYS)
     public record Subject(
@@ -362,6 +370,11 @@ public record StressReport(
     /// The subjects that get a line.
     public List<Subject> services() {
         return subjects.stream().filter(subject -> !subject.auxiliary()).toList();
+    }
+
+    /// Whether the report has all of a part, and of those before it.
+    public boolean contains(StressOmission.Part part) {
+        return omitted == null || part.compareTo(omitted.from()) < 0;
     }
 
     /// Whether every service survives, or fails only as any pair does.

@@ -14,6 +14,7 @@ import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.JsonReport;
 import io.hotfleet.report.TextReport;
 import io.hotfleet.report.section.Section;
+import io.hotfleet.report.stress.StressOmission.Part;
 import io.hotfleet.report.stress.StressReport.ProposedGroup;
 import io.hotfleet.report.stress.StressReport.Subject;
 import io.hotfleet.report.stress.StressReport.Weakness;
@@ -60,6 +61,9 @@ public record StressSections(StressReport report) {
 
     public List<String> verdict() {
         List<Message> lines = new ArrayList<>(summary());
+        if (report.omitted() != null) {
+            lines.addFirst(report.omitted().message());
+        }
         if (report.serversWithoutService() > 0) {
             lines.add(StressText.STRESS_WITHOUT_SERVICE.of(report.serversWithoutService()));
         }
@@ -102,7 +106,7 @@ public record StressSections(StressReport report) {
     }
 
     public List<Section> withPictures() {
-        StressTable table = new StressTable(rows());
+        StressTable table = table();
         List<Section> sections = new ArrayList<>(answer(() -> table.asPage(PAGE_ROWS_MAX)));
         HostsPicture.of(report.services()).ifPresent(sections::add);
         sections.addAll(advice());
@@ -112,10 +116,14 @@ public record StressSections(StressReport report) {
     }
 
     private List<Section> asText() {
-        List<Section> sections = new ArrayList<>(answer(() -> new StressTable(rows()).asText(LINES_MAX)));
+        List<Section> sections = new ArrayList<>(answer(() -> table().asText(LINES_MAX)));
         sections.addAll(advice());
         sections.addAll(notes());
         return sections;
+    }
+
+    private StressTable table() {
+        return new StressTable(rows(), report.contains(Part.REMEDIES));
     }
 
     /// A domain's only controller comes first. It needs no test, so it is not among the report's subjects.
@@ -240,6 +248,10 @@ public record StressSections(StressReport report) {
         if (report.services().stream().anyMatch(subject -> subject.crashMinutes() != null)) {
             lines.add(StressText.STRESS_FAULTY_COVERS.of(UpdateFault.DEFAULT_DELAY));
         }
+        List<String> untried = names(subject -> subject.survives() != null && subject.survivesFaultyUpdate() == null);
+        if (!untried.isEmpty()) {
+            lines.add(StressText.STRESS_FAULTY_UNTRIED.of(Words.names(untried, NAMES_MAX)));
+        }
         return lines;
     }
 
@@ -259,6 +271,9 @@ public record StressSections(StressReport report) {
 
     private List<Message> year() {
         StressReport.Year year = report.year();
+        if (year == null) {
+            return List.of();
+        }
         List<String> omitted = names(subject -> subject.minutesAtRisk() == null);
         List<Message> lines = new ArrayList<>();
         if (year.faultyWithHotpatching() > 0) {

@@ -31,8 +31,10 @@ public final class StressTable {
     /// @param assumes empty if the verdict assumes nothing
     private record Result(StressVerdict verdict, String cause, String assumes, String remedy, String risk) {}
 
-    public StressTable(List<Subject> subjects) {
-        subjects.forEach(subject -> rows.computeIfAbsent(result(subject), absent -> new ArrayList<>())
+    /// @param hasRemedies whether the test has searched for them
+    public StressTable(List<Subject> subjects, boolean hasRemedies) {
+        StressText noRemedy = hasRemedies ? StressText.STRESS_NONE_FOUND : StressText.STRESS_UNKNOWN;
+        subjects.forEach(subject -> rows.computeIfAbsent(result(subject, noRemedy), absent -> new ArrayList<>())
                 .add(subject));
     }
 
@@ -119,15 +121,14 @@ public final class StressTable {
                 NAMES_MAX);
     }
 
-    private static Result result(Subject subject) {
+    private static Result result(Subject subject, StressText ifEndangered) {
         List<Message> assumed = subject.assumes().stream()
                 .filter(assumption -> !isAboutAgents(assumption))
                 .map(StressReport.Assumption::message)
                 .toList();
         Advice free = subject.freeRemedy();
         StressVerdict verdict = StressVerdict.of(subject);
-        StressText noRemedy =
-                verdict == StressVerdict.SURVIVES ? StressText.STRESS_NOT_NEEDED : StressText.STRESS_NONE_FOUND;
+        StressText noRemedy = verdict == StressVerdict.SURVIVES ? StressText.STRESS_NOT_NEEDED : ifEndangered;
         return new Result(
                 verdict,
                 cause(subject),

@@ -141,6 +141,9 @@ class UploadInBrowserTest {
         assertThat(page.innerText("#answers .nights"))
                 .contains("Wave 1", "Wave 2")
                 .doesNotContain("Wave-");
+        assertThat(page.locator("[data-view=failures] [data-page]").count())
+                .as("the page about failures waits until it is opened")
+                .isZero();
         follow(page, "Each server");
         assertThat(Visitor.download(page, "Download CSV"))
                 .isEqualTo(run("plan", file, table, "--csv=-", "--month=" + PatchTuesday.nextMonth(Instant.now())));
@@ -150,6 +153,11 @@ class UploadInBrowserTest {
             page.locator("[data-view=" + view + "] [data-page]").waitFor();
             assertThat(visitor.barriers(page, "answer-" + view)).isEmpty();
         }
+        assertThat(page.textContent("[data-view=failures] .stress-table"))
+                .as("the page agrees with the card")
+                .contains(stopping.stream()
+                        .map(line -> line.substring(line.indexOf(" stops ")))
+                        .toList());
         assertThat(page.innerText("#preview")).as("what the saving assumes").contains("Collect the inventory");
         assertThat(page.request().get("/fleets/corp").status()).isEqualTo(404);
         assertThat(page.request().get("/downloads/rehearsals.csv").text()).isEqualTo(rehearsals);
