@@ -129,6 +129,9 @@ public enum PageText implements MessageCode {
             "On the machine, allow the agent to install updates:",
             "Erlauben Sie dem Agent auf dem Computer, Updates zu installieren:",
             ".\\Install-HotfleetAgent.ps1 -ReportOnly:$false"),
+    PAGE_STRESS_OUT_OF_TIME(
+            "The time ran out, so this result is incomplete. {0} On the command line, the stress test has no time limit.",
+            "Die Zeit ist abgelaufen, daher ist dieses Ergebnis unvollständig. {0} In der Befehlszeile hat der Stresstest kein Zeitlimit."),
     PAGE_DO_READ_STATUS(
             "On the Hotfleet server, correct what this command reports, and then start Hotfleet again:",
             "Beheben Sie auf dem Hotfleet-Server, was dieser Befehl meldet, und starten Sie Hotfleet dann erneut:",
