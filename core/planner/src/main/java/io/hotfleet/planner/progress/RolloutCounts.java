@@ -35,6 +35,10 @@ public final class RolloutCounts {
     private final BitSet heldOrBusy = new BitSet();
     private final BitSet usual = new BitSet();
     private boolean hasNews;
+
+    /// They include the releases that have no rollout yet, whose counts would otherwise be built again in every round.
+    private List<Rollout> lastCounted = List.of();
+
     private Basis basis;
     private int generation;
 
@@ -109,6 +113,7 @@ public final class RolloutCounts {
 
     /// Brings the counts of some rollouts up to date, and forgets all others.
     public void count(UnitReader reader, List<Rollout> rollouts) {
+        lastCounted = rollouts;
         Topology topology = reader.in().topology();
         List<RolloutId> ids = new ArrayList<>();
         List<Rollout> counted = new ArrayList<>();
@@ -133,9 +138,9 @@ public final class RolloutCounts {
 
     /// Counts the changed units for the rollouts of the last count. Returns false if all of them are untroubled and
     /// have the same updates to install as before, so that at most their commands and turns have changed.
-    public boolean countFindsNews(UnitReader reader, List<Rollout> rollouts) {
+    public boolean countFindsNews(UnitReader reader) {
         hasNews = false;
-        count(reader, rollouts.stream().filter(this::has).toList());
+        count(reader, lastCounted);
         return hasNews;
     }
 

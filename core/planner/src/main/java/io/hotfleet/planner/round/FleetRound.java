@@ -116,7 +116,7 @@ public record FleetRound(LiveContext in, FleetMemory memory, int unitsMax) {
         }
         List<Rollout> rollouts = in.state().rollouts().all().get();
         RolloutCounts counts = memory.counts();
-        if (counts.countFindsNews(new UnitReader(in, memory.gates(in, rollouts)), rollouts)) {
+        if (counts.countFindsNews(new UnitReader(in, memory.gates(in, rollouts)))) {
             return true;
         }
         for (Rollout rollout : rollouts) {

@@ -14,6 +14,10 @@ import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.StateCopy;
+import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.rollout.RingState;
+import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.round.FleetRound;
 import io.hotfleet.planner.state.WorkingSet;
 import java.time.Duration;
@@ -135,6 +139,28 @@ class RoundProgressTest extends FleetStory {
 
         assertThat(plan.diagnostics()).extracting(Diagnostic::code).contains(DiagnosticCode.PLAN_INCOMPLETE);
         assertThat(plan.timed()).hasSizeBetween(1, 20);
+    }
+
+    /// Otherwise, every round of a simulation would count the whole fleet for that release.
+    @Test
+    void omittedRoundKeepsTheCountOfAReleaseThatConcernsNoMachine() {
+        create();
+        installed = CUMULATIVE;
+        servers("web", 2);
+        comeToRest(MINUTES);
+        release("2025-02-12", Release.Kind.OUT_OF_BAND, FIX);
+        comeToRest(Duration.ofDays(2));
+        Offer offer = fleet.plan()
+                .offerOf(fleet.model().topology().products().getFirst(), FIX)
+                .orElseThrow();
+        Rollout candidate = Rollout.begun(offer, new RolloutState.Running(), RingState.first(offer.appears()), 0);
+        assertThat(fleet.rollouts()).noneMatch(rollout -> rollout.key().equals(candidate.key()));
+        FleetRound.Turn turn = fleet.round();
+        assertThat(turn.isRoutine()).isTrue();
+
+        fleet.needsRoundAfter(turn);
+
+        assertThat(turn.memory().counts().has(candidate)).isTrue();
     }
 
     private void passDays(int days) {
