@@ -47,7 +47,7 @@ public record ActionForm(MultivaluedMap<String, String> fields) {
     }
 
     public String required(String name) {
-        return Address.required("/" + name, fields.getFirst(name));
+        return Address.required("/" + name, text(name));
     }
 
     private List<String> machines() {

@@ -14,6 +14,7 @@ import io.hotfleet.rest.PageRequest;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -44,7 +45,7 @@ class ApprovalResource {
     /// @param reference the number of the change, or whatever else says who decided
     @JsonBody
     record ApprovalBody(
-            @NotBlank @Size(max = Holds.REASON_CHARACTERS_MAX)
+            @NotBlank @Size(max = Holds.REASON_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX)
             String reference) {}
 
     @GET

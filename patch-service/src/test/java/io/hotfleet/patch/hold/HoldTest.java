@@ -282,6 +282,9 @@ class HoldTest extends LiveTest {
         assertThat(Api.put(fleet.path("/approvals/2025-01"), Map.of("reference", "CHG1"))
                         .status())
                 .isEqualTo(404);
+        assertThat(Api.put(fleet.path(january), Map.of("reference", "CHG1\nCHG2"))
+                        .status())
+                .isEqualTo(400);
 
         Api.put(fleet.path(january), Map.of("reference", "CHG1")).ok();
         assertThat(Api.get(fleet.path("/approvals")).findValuesAsText("approvedBy"))
