@@ -274,7 +274,9 @@ class MonthlyReportTest extends LiveTest {
         assertThat(january().exceptions())
                 .filteredOn(one -> one.kind().name().equals("ACCEPTED") && one.machine() == null)
                 .singleElement()
-                .satisfies(one -> assertThat(one.text()).contains("driver", "down"));
+                .satisfies(one -> assertThat(one.text())
+                        .contains("driver", "down")
+                        .endsWith(one.message().toString()));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.domain.fleet.ServerStatus;
+import io.hotfleet.domain.message.Message;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
@@ -186,6 +187,7 @@ public record MonthlyReport(
     /// @param until the planned end, in real time
     /// @param ended null if it was still in effect at the end of the report
     /// @param exceptMachine a machine that a hold did not cover
+    /// @param message the end of `text` in each language, if Hotfleet wrote it
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MonthlyRecord(
             MonthlyRecordKind kind,
@@ -200,7 +202,8 @@ public record MonthlyReport(
             @Nullable Instant until,
             @Nullable Instant ended,
             @Nullable String exceptMachine,
-            @Nullable String application) {
+            @Nullable String application,
+            @Nullable Message message) {
 
         /// Whether the subject is a monthly or out-of-band rollout of the product.
         public boolean concerns(String product) {

@@ -10,6 +10,7 @@ import io.hotfleet.domain.fleet.ServerStatus;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.ApplicationOutageText;
 import io.hotfleet.domain.message.ExposureText;
+import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.PageText;
 import io.hotfleet.domain.message.RolloutReason;
@@ -209,15 +210,27 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
 
     /// A record keeps a rollout's reason as the API gave it at the time: in the present tense, and with advice.
     private static @Nullable String whatHappened(MonthlyRecord one) {
+        if (one.text() == null) {
+            return null;
+        }
+        String text = translated(one.text(), one.message());
         boolean quotesRollout = one.kind() == MonthlyRecordKind.ROLLOUT_STOPPED
                 || (one.kind() == MonthlyRecordKind.ACCEPTED && one.machine() == null);
-        if (one.text() == null || !quotesRollout) {
-            return one.text();
+        if (!quotesRollout) {
+            return text;
         }
-        return one.text()
-                .replace(RolloutReason.RESUME_TO_CONTINUE.of("").toString(), "")
+        return text.replace(RolloutReason.RESUME_TO_CONTINUE.of("").toString(), "")
                 .replace(RolloutReason.ACCEPT_TO_CONTINUE.of("").toString(), "")
                 .replace("the update is held back", "the update had been held back");
+    }
+
+    /// What an operator has written stays as it is. It can precede the message.
+    private static String translated(String text, @Nullable Message message) {
+        if (message == null || !text.endsWith(message.toString())) {
+            return HoldText.remark(text).text(Language.locale(), ZoneOffset.UTC);
+        }
+        return text.substring(0, text.length() - message.toString().length())
+                + message.text(Language.locale(), ZoneOffset.UTC);
     }
 
     private static String stateOf(MonthlyMachine machine) {

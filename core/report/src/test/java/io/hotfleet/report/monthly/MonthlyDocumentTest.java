@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.message.HoldText;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.report.Format;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyEvent;
@@ -103,6 +104,7 @@ class MonthlyDocumentTest {
                     null,
                     null,
                     null,
+                    null,
                     null)),
             List.of(new MonthlyRecord(
                     MonthlyRecordKind.HOLD,
@@ -115,6 +117,7 @@ class MonthlyDocumentTest {
                     "<script>year-end",
                     FROM,
                     TO,
+                    null,
                     null,
                     null,
                     null)),
@@ -303,13 +306,43 @@ class MonthlyDocumentTest {
                 .containsExactly("Servers", "Other events");
     }
 
+    @Test
+    void reasonsOfHotfleetAreTranslatedAndThoseOfOperatorsStay() {
+        Message firing = HoldText.ALERT_FIRING.of("DiskFull");
+        Message held = RolloutReason.RESUME_TO_CONTINUE.of(firing);
+
+        assertThat(germanReason(with(MonthlyRecordKind.HOLD, firing.toString(), AT, firing)))
+                .isEqualTo("der Alarm DiskFull ist aktiv");
+        assertThat(germanReason(with(MonthlyRecordKind.ACCEPTED, "tested; " + held, AT, held)))
+                .isEqualTo("tested; der Alarm DiskFull ist aktiv");
+        assertThat(germanReason(with(MonthlyRecordKind.FLEET_PAUSED, "new fleet, not yet resumed", AT)))
+                .isEqualTo("neue Flotte, noch nicht fortgesetzt");
+        assertThat(germanReason(with(MonthlyRecordKind.HOLD, "year-end", AT, firing)))
+                .isEqualTo("year-end");
+    }
+
+    private static String germanReason(MonthlyReport report) {
+        return MonthlyDocument.view(report, report.machines(), Language.DE, ZoneId.of("UTC")).parts().stream()
+                .filter(part -> part.title().equals("Ausnahmen"))
+                .findFirst()
+                .orElseThrow()
+                .rows()
+                .getFirst()
+                .get(3)
+                .text();
+    }
+
     private static String reason(MonthlyReport report) {
         return MonthlyTable.exceptions(report).rows().getFirst().get(3).toString();
     }
 
     private static MonthlyReport with(MonthlyRecordKind kind, String text, Instant ended) {
+        return with(kind, text, ended, null);
+    }
+
+    private static MonthlyReport with(MonthlyRecordKind kind, String text, Instant ended, Message message) {
         MonthlyRecord exception = new MonthlyRecord(
-                kind, "KB5131080", null, null, null, null, "dba", text, FROM, null, ended, null, null);
+                kind, "KB5131080", null, null, null, null, "dba", text, FROM, null, ended, null, null, message);
         return new MonthlyReport(
                 "contoso",
                 REPORT.month(),

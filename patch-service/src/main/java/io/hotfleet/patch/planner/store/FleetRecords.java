@@ -29,7 +29,7 @@ public record FleetRecords(Transaction transaction, int fleet) {
               case kind when 'TICKET' then coalesce(note, part) else note end, began, until,
               case when ended < $4 and (kind not in ('HOLD', 'UPDATE_REQUESTED', 'RESTART_REQUESTED', 'UNDO_REQUESTED')
                 or part = '' or ended <= fleet_minute($1)) then ended end,
-              scope[5], scope[6]
+              scope[5], scope[6], message
             from fleet_record where fleet = $1 and began < $4 and (kind <> 'HOLD' or part = '' or began <= fleet_minute($1)) and case
               when kind in ('APPROVAL', 'TICKET', 'SKIP', 'ACCEPTED', 'ROLLOUT_ABORTED', 'ROLLOUT_UNDONE')
               then left(subject, 7) = $2 or left(subject, 7) < $2 and began >= $3
@@ -95,7 +95,8 @@ public record FleetRecords(Transaction transaction, int fleet) {
                         Sql.instant(row, 9),
                         row.getInteger(10) == null ? null : Minutes.instant(row.getInteger(10)),
                         row.getString(11),
-                        row.getString(12)),
+                        row.getString(12),
+                        MessageColumn.read(row.getString(13))),
                 fleet,
                 month.toString(),
                 from,
