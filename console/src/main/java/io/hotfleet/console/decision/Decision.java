@@ -70,6 +70,10 @@ public record Decision(
                 .toList();
     }
 
+    public boolean offersWaiting() {
+        return !options.stream().allMatch(Option::needsAction);
+    }
+
     /// Tells it apart from the decisions before and after it, so that no page shows their figures with it.
     public String key() {
         return situation + "/" + rollout.id();

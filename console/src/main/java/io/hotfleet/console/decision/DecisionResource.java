@@ -52,7 +52,9 @@ class DecisionResource {
     record Forecast(String slot, @Nullable ProtectionOutcome outcome, boolean refused) {}
 
     /// Fills the slots of the block on the fleet's first page.
-    record Figures(List<Forecast> forecasts) implements TemplateInstance {}
+    ///
+    /// @param undecided what happens if nobody decides; empty if waiting is one of the options
+    record Figures(List<Forecast> forecasts, List<Forecast> undecided) implements TemplateInstance {}
 
     /// @param effect null if the option is refused
     /// @param outdated whether the situation has changed since the viewer's last preview
@@ -73,6 +75,7 @@ class DecisionResource {
     @GET
     public TemplateInstance figures(@PathParam("fleet") String fleet) {
         List<Forecast> forecasts = new ArrayList<>();
+        List<Forecast> undecided = new ArrayList<>();
         FleetMap map = calls.map(fleet);
         Decision.all(map).stream().findFirst().ifPresent(decision -> {
             ProtectionOutcome unchanged = null;
@@ -84,17 +87,22 @@ class DecisionResource {
                             : preview(fleet, chosen, false, confirmations::outcome)
                                     .effect();
                     forecasts.add(new Forecast(
-                            slot(map, decision, option), effect == null ? null : effect.outcome(), effect == null));
+                            slot(map, decision, option.segment()),
+                            effect == null ? null : effect.outcome(),
+                            effect == null));
                     unchanged = unchanged == null && effect != null ? effect.outcomeBefore() : unchanged;
                 }
             }
             for (Option option : decision.options()) {
                 if (!option.needsAction()) {
-                    forecasts.add(new Forecast(slot(map, decision, option), unchanged, false));
+                    forecasts.add(new Forecast(slot(map, decision, option.segment()), unchanged, false));
                 }
             }
+            if (!decision.offersWaiting()) {
+                undecided.add(new Forecast(slot(map, decision, "undecided"), unchanged, false));
+            }
         });
-        return new Figures(forecasts);
+        return new Figures(forecasts, undecided);
     }
 
     /// patch-service computes one plan at a time, and the page asks for the month's nights at the same moment.
@@ -105,8 +113,8 @@ class DecisionResource {
                 : effect;
     }
 
-    private static String slot(FleetMap map, Decision decision, Option option) {
-        return decision.key() + "/" + option.segment() + "/" + DecisionTemplates.situationRevision(map);
+    private static String slot(FleetMap map, Decision decision, String segment) {
+        return decision.key() + "/" + segment + "/" + DecisionTemplates.situationRevision(map);
     }
 
     /// @param alone whether to leave the other products held

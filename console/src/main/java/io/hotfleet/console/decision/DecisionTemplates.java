@@ -8,7 +8,7 @@ import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.wait.WaitCode;
 import io.quarkus.qute.TemplateExtension;
-import java.time.temporal.ChronoUnit;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +16,9 @@ import java.util.Optional;
 /// What pages ask about a fleet's decisions.
 @TemplateExtension
 final class DecisionTemplates {
+    /// On the fleet's clock. An option's days can move by weeks once its first work no longer fits into an open window.
+    private static final Duration FORECAST_AGE_MAX = Duration.ofMinutes(5);
+
     private DecisionTemplates() {}
 
     static List<Decision> decisions(FleetMap map) {
@@ -25,7 +28,7 @@ final class DecisionTemplates {
     /// Changes when the options' figures should be forecast again. Until then, the old ones are nearly right.
     static int forecastRevision(FleetMap map) {
         return List.of(
-                        map.at().truncatedTo(ChronoUnit.HOURS),
+                        map.at().getEpochSecond() / FORECAST_AGE_MAX.toSeconds(),
                         map.protection(),
                         map.rollouts().stream().map(RolloutView::state).toList())
                 .hashCode();

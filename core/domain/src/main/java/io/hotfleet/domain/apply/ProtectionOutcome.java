@@ -2,6 +2,7 @@ package io.hotfleet.domain.apply;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// @param protectedBy the local date on which the last of them is done; absent if there are none
 /// @param byLaterUpdate how many of them are protected only by a release that appears after that month's
 /// @param laterUpdateFrom the local date on which the first of those is done; absent if there are none
+/// @param openWindowEnds the earliest end of a maintenance window that is open when the plan begins, and that it uses
+///     for those machines. The same change may have a much later result once their work no longer fits into it
 /// @param awaitsApproval whether some of that work needs an approval, which the plan assumes
 /// @param unprotected the machines that still lack the fixes at the end of the plan, by cause
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -27,6 +30,7 @@ public record ProtectionOutcome(
         @Nullable LocalDate protectedBy,
         int byLaterUpdate,
         @Nullable LocalDate laterUpdateFrom,
+        @Nullable Instant openWindowEnds,
         boolean awaitsApproval,
         List<UnprotectedMachines> unprotected) {
 

@@ -8,11 +8,14 @@ import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import io.hotfleet.domain.message.ExposureText;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.Exposures;
+import io.hotfleet.planner.topology.Topology;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -21,6 +24,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -57,6 +62,12 @@ record MonthProtection(InMemoryLiveFleet fleet, Map<String, String> installed) {
                 .filter(member -> !hasFixes(member.product(), installed.get(member.name()), month))
                 .forEach(member -> lacking.put(member.name(), member));
 
+        Instant openWindowEnds = plan.timed().stream()
+                .filter(entry -> lacking.containsKey(entry.name()))
+                .flatMap(entry -> endOfOpenWindow(entry, plan.from()).stream())
+                .min(Comparator.naturalOrder())
+                .orElse(null);
+
         List<Entry> protecting = new ArrayList<>();
         int restarts = 0;
         int laterRestarts = 0;
@@ -91,8 +102,21 @@ record MonthProtection(InMemoryLiveFleet fleet, Map<String, String> installed) {
                         .orElse(null),
                 byLaterUpdate.size(),
                 byLaterUpdate.stream().min(Comparator.naturalOrder()).orElse(null),
+                openWindowEnds,
                 protecting.stream().anyMatch(Entry::awaitsApproval),
                 byCause(List.copyOf(lacking.values()), released));
+    }
+
+    /// Empty unless the work begins in a window that is already open.
+    private Optional<Instant> endOfOpenWindow(Entry work, Instant now) {
+        Topology topology = fleet.model().topology();
+        Member machine = topology.find(work.name()).orElseThrow();
+        long minute = Minutes.of(now);
+        long start = Minutes.of(Objects.requireNonNull(work.start()));
+        return Optional.ofNullable(topology.window(topology.unitNumberOf(machine.number())))
+                .map(window -> window.at(start))
+                .filter(span -> span.start() <= minute)
+                .map(span -> Minutes.instant(span.end()));
     }
 
     private boolean hasRelease(String product, YearMonth month) {

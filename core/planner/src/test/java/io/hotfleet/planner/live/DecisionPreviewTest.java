@@ -79,6 +79,21 @@ class DecisionPreviewTest extends FleetStory {
     }
 
     @Test
+    void optionThatNeedsTheOpenWindowNamesItsEnd() {
+        assertThat(preview(ALL).outcome().openWindowEnds()).isNull();
+
+        settle(Duration.between(now, Instant.parse("2025-02-22T12:30:00Z")));
+        ProtectionOutcome early = preview(ALL).outcome();
+        settle(Duration.between(now, Instant.parse("2025-02-22T17:50:00Z")));
+        ProtectionOutcome late = preview(ALL).outcome();
+
+        assertThat(early.openWindowEnds()).isEqualTo("2025-02-22T18:00:00Z");
+        assertThat(early.protectedBy()).isEqualTo("2025-02-22");
+        assertThat(late.openWindowEnds()).as("no work fits any longer").isNull();
+        assertThat(late.protectedBy()).isEqualTo("2025-03-01");
+    }
+
+    @Test
     void sequenceDoesWhatItsPreviewShowed() {
         ChangePreview preview = preview(ALL);
 

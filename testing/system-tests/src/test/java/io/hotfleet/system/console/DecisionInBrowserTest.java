@@ -48,6 +48,9 @@ class DecisionInBrowserTest {
                 .waitFor();
         assertThat(page.locator("#decision .btn").allInnerTexts())
                 .containsExactly("Undo…", "Install the cumulative update…", "Resume…");
+        assertThat(page.innerText("#undecided"))
+                .startsWith("If nobody decides:")
+                .contains("only with a later update");
         assertThat(page.locator("#needs li").count()).isZero();
         assertThat(run("fleet", "show", FLEET)).contains("rollout undo deciding " + HOTPATCH);
         checkOfferedPages();
