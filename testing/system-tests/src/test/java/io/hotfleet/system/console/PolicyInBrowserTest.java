@@ -66,11 +66,10 @@ class PolicyInBrowserTest {
         page.getByLabel("Beyond the failure limit").selectOption("undo");
         press(page, "Save");
 
-        // undoing needs a limit
-        assertThat(page.innerText("[role=alert]:visible"))
-                .contains("Nothing was saved", "Check this field: Beyond the failure limit");
+        // The automatic rules can cause an undo too, so it needs no limit.
+        assertThat(page.innerText(".difference")).contains("Beyond the failure limit");
+        page.click("[data-back]");
         assertThat(page.getByLabel("Ring 2: Name").inputValue()).isEqualTo("pilot");
-        visitor.complaints().removeIf(complaint -> complaint.contains("400"));
         page.fill("[name=failuresMax]", "0");
         pressAndConfirm(page, "Save");
 
