@@ -101,9 +101,17 @@ public class ShownFleet {
     }
 
     /// False unless the page is known to belong to a simulated fleet.
-    @SuppressWarnings("ReferenceEquality") // a simulated fleet can have the default settings
     public boolean simulated() {
-        return own() != UNKNOWN && own().simulated();
+        return isKnownAsSimulated(own());
+    }
+
+    public boolean isSimulated(String fleet) {
+        return isKnownAsSimulated(settings(fleet));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a simulated fleet can have the default settings
+    private static boolean isKnownAsSimulated(Settings settings) {
+        return settings != UNKNOWN && settings.simulated();
     }
 
     public boolean installsExternally() {

@@ -2,6 +2,7 @@ package io.hotfleet.console.page;
 
 import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.PageText;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -33,7 +35,26 @@ final class MessageHtml {
     private MessageHtml() {}
 
     static RawString inPlainWords(Message message, @TemplateAttribute("locale") Object locale) {
-        return new RawString(InternalNames.withoutIds(sentence(message, locale), locale) + commands(message));
+        return new RawString(InternalNames.withoutIds(sentence(withMonthsInWords(message, locale), locale), locale)
+                + commands(message));
+    }
+
+    /// A month in a user's text stays as it is.
+    private static Message withMonthsInWords(Message message, Object locale) {
+        if (message.is(CommonText.VERBATIM)) {
+            return message;
+        }
+        List<Object> arguments = new ArrayList<>();
+        for (Object argument : message.arguments()) {
+            arguments.add(
+                    switch (argument) {
+                        case Message inner -> withMonthsInWords(inner, locale);
+                        case String text
+                        when MONTH.matcher(text).matches() -> Formats.inWords(YearMonth.parse(text), locale);
+                        default -> argument;
+                    });
+        }
+        return new Message(message.code(), arguments);
     }
 
     /// A line of a preview. Its message has months such as `2026-11`, which programs read.

@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.SettingType;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -37,6 +38,13 @@ record PolicyForm(
                 policy.soakWarning().isPresent(),
                 RingsForm.of(policy),
                 StepsForm.of(policy));
+    }
+
+    /// With a further line in the field of a list.
+    PolicyForm withLine(PolicySetting<List<String>> setting, String line) {
+        Map<String, String> texts = new HashMap<>(settings);
+        texts.merge(setting.key(), line, (lines, added) -> (lines + "\n" + added).strip());
+        return new PolicyForm(version, texts, failuresMax, failuresPercent, shortSoak, rings, steps);
     }
 
     static PolicyForm of(Fields fields) {

@@ -7,6 +7,7 @@ import io.hotfleet.console.page.Trouble;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -64,13 +65,16 @@ class PolicyResource {
         }
     }
 
+    /// @param allowOutage a service to enter among those that may stop, which takes effect only if the form is saved
     @GET
-    public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery boolean saved) {
+    public TemplateInstance show(
+            @PathParam("fleet") String fleet, @RestQuery boolean saved, @RestQuery @Nullable String allowOutage) {
         try (RestResponse<Policy> policy = policies.policy(fleet)) {
             Policy current = policy.getEntity();
+            PolicyForm form = PolicyForm.of(current, policy.getHeaderString(HttpHeaders.ETAG));
             return new PolicyPage(
                     fleet,
-                    PolicyForm.of(current, policy.getHeaderString(HttpHeaders.ETAG)),
+                    allowOutage == null ? form : form.withLine(PolicySetting.ALLOW_OUTAGES, allowOutage),
                     saved,
                     Trouble.unlessMissing(() -> policies.problems(fleet)).stream()
                             .flatMap(page -> page.items().stream())

@@ -53,8 +53,8 @@ class FleetAnswerResource {
     record Savings(String fleet, YearSaving year) implements TemplateInstance {}
 
     /// @param named the first few of the services that are in danger
-    /// @param hostsUnknown whether the members of another service may share a host
-    record Failures(int endangered, List<ServiceView> named, boolean anyService, boolean hostsUnknown)
+    /// @param notJudged the services whose hosts or witness are unknown
+    record Failures(int endangered, List<ServiceView> named, boolean anyService, List<String> notJudged)
             implements TemplateInstance {}
 
     record Nights(String fleet, UpdatePlan plan, List<PatchNight> nights) implements TemplateInstance {}
@@ -82,7 +82,10 @@ class FleetAnswerResource {
                     page.endangered(),
                     services.endangered(fleet, SERVICES_NAMED_MAX).items(),
                     !page.items().isEmpty(),
-                    page.items().stream().anyMatch(one -> one.verdict().equals(Verdict.HOSTS_UNKNOWN.name())));
+                    page.items().stream()
+                            .filter(one -> one.verdict().equals(Verdict.HOSTS_UNKNOWN.name()))
+                            .map(ServiceView::service)
+                            .toList());
         });
     }
 

@@ -46,12 +46,14 @@ public class AnswerResource {
     record Savings(YearSaving year, List<Compared> strategies, RestartPlot plot) implements TemplateInstance {}
 
     /// @param stopping those that one failure stops, the most endangered first
+    /// @param atAnyTime how many of them it stops even without patching, which is what a fleet's Services count
     /// @param pairs those that it stops only during a restart, which the stress test counts separately
     /// @param assumed how many results rest on an assumption, such as separate hosts or no witness
     /// @param proposedOnOneHost the proposed groups that one host would stop
     record Failures(
             StressReport report,
             List<Stopping> stopping,
+            int atAnyTime,
             int pairs,
             int tested,
             int untested,
@@ -100,7 +102,11 @@ public class AnswerResource {
             int proposedOnOneHost = (int) report.proposedGroups().stream()
                     .filter(group -> !group.stoppingHosts().isEmpty())
                     .count();
-            return new Failures(report, stopping, pairs, tested.size(), untested, assumed, proposedOnOneHost);
+            int atAnyTime = (int) stopping.stream()
+                    .filter(one -> one.result().failsWithoutPatching())
+                    .count();
+            return new Failures(
+                    report, stopping, atAnyTime, pairs, tested.size(), untested, assumed, proposedOnOneHost);
         });
     }
 

@@ -139,7 +139,7 @@ public final class Explainer {
                 facts.add(fact(name, String.valueOf(value), CheckText.FROM_LICENSING.of(machine.since())));
             }
         });
-        facts.add(fact("kb", machine.kb() == null ? UNKNOWN : machine.kb(), Message.verbatim("patch-service")));
+        facts.add(fact("kb", machine.kb() == null ? UNKNOWN : machine.kb(), CheckText.FROM_PATCHING.of()));
         return facts;
     }
 

@@ -43,6 +43,7 @@ public enum CheckText implements MessageCode {
     FROM_EDITION_AND_BUILD(
             "no file; it follows from edition and build", "keine Datei; aus Edition und Build abgeleitet"),
     ASSUMED("no file; it is assumed", "keine Datei; angenommen"),
+    FROM_PATCHING("patch-service", "patch-service"),
     FROM_LICENSING("licensing-service, since {0}", "licensing-service, seit {0}"),
     ONLY_SUGGESTED("{0} (only suggested by {1})", "{0} (nur ein Hinweis aus {1})"),
     // Compliance

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// sentence.
 @NullMarked
 public enum PageText implements MessageCode {
+    PAGE_FROM_LICENSING("registered since {0}", "registriert seit {0}"),
+    PAGE_FROM_PATCHING("the update history", "der Updateverlauf"),
     PAGE_FILE_SKIPPED("{0} (the file is skipped)", "{0} (die Datei wird übersprungen)"),
     PAGE_PART_CONTRADICTS("it does not fit the window {0}", "das passt nicht zum Wartungsfenster {0}"),
     PAGE_EXEMPT_GROUP_UPDATED(

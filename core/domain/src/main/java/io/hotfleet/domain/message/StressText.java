@@ -90,6 +90,8 @@ public enum StressText implements MessageCode {
     STRESS_SUMMARY("{0} {0|service|services}: {1}.", "{0} {0|Dienst|Dienste}: {1}."),
     STRESS_COUNT_ENDANGERED(
             "{0} can be stopped by one failure", "{0} {0|kann|können} durch einen einzigen Fehler ausfallen"),
+    STRESS_COUNT_BY_TIME(
+            "{0} ({1} at any time, {2} only during patching)", "{0} ({1} jederzeit, {2} nur während des Patchens)"),
     STRESS_COUNT_UNTESTED("{0} could not be tested", "{0} {0|ließ|ließen} sich nicht testen"),
     STRESS_COUNT_PAIRS(
             "{0} {0|is a pair|are pairs}, which one failure stops only during a restart",

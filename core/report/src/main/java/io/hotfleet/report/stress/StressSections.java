@@ -84,7 +84,7 @@ public record StressSections(StressReport report) {
         }
         List<Message> counts = new ArrayList<>();
         count(counts, StressText.STRESS_COUNT_STOPPED, subject -> StressVerdict.of(subject) == StressVerdict.STOPPED);
-        count(counts, StressText.STRESS_COUNT_ENDANGERED, subject -> subject.failure() != null && !subject.pair());
+        countEndangered(counts);
         count(
                 counts,
                 StressText.STRESS_COUNT_UNTESTED,
@@ -96,6 +96,21 @@ public record StressSections(StressReport report) {
             lines.add(StressText.STRESS_HOTPATCH_MONTH.of());
         }
         return lines;
+    }
+
+    /// Those that stop at any time are the ones that a live fleet lists as services in danger.
+    private void countEndangered(List<Message> counts) {
+        List<Subject> endangered = report.services().stream()
+                .filter(subject -> subject.failure() != null && !subject.pair())
+                .toList();
+        if (endangered.isEmpty()) {
+            return;
+        }
+        long atAnyTime =
+                endangered.stream().filter(Subject::failsWithoutPatching).count();
+        long duringPatching = endangered.size() - atAnyTime;
+        Message all = StressText.STRESS_COUNT_ENDANGERED.of(endangered.size());
+        counts.add(duringPatching == 0 ? all : StressText.STRESS_COUNT_BY_TIME.of(all, atAnyTime, duringPatching));
     }
 
     private void count(List<Message> counts, StressText text, Predicate<Subject> which) {

@@ -64,6 +64,7 @@ class ServicesInBrowserTest {
                 assertRestAndCommand();
                 Page page = visitor.signedIn("operator", new NewContextOptions());
                 followAdvice(page, visitor);
+                assertOutageCanBeAllowed(page);
                 assertViewerOnlyReads(visitor);
                 recordMove(page, visitor);
                 setWitnesses(page, visitor);
@@ -120,6 +121,12 @@ class ServicesInBrowserTest {
                         .status())
                 .isEqualTo(403);
         page.close();
+    }
+
+    private static void assertOutageCanBeAllowed(Page page) {
+        page.getByLabel("Allow its outage: Domain controllers").click();
+        assertThat(page.inputValue("[name=allowOutages]")).isEqualTo("print\ndomain-controllers");
+        page.navigate(FLEET + "/services");
     }
 
     private void recordMove(Page page, Visitor visitor) throws IOException, InterruptedException {
