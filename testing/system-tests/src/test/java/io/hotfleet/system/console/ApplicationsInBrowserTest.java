@@ -72,6 +72,8 @@ class ApplicationsInBrowserTest {
         assertThat(page.innerText("main h1")).endsWith(ERP);
         assertThat(page.locator("table.keyed tbody th a[href*='/machines/']").allInnerTexts())
                 .containsExactlyInAnyOrder("db", "erp-app", "erp-web");
+        assertThat(page.innerText("[aria-labelledby=outages]")).contains(ERP);
+        assertThat(visitor.barriersInBothLanguages(page, "application-plan")).isEmpty();
     }
 
     @Test

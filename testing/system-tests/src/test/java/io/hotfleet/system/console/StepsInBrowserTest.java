@@ -53,8 +53,10 @@ class StepsInBrowserTest {
         assertThat(page.innerText("#step-list")).contains("Job 4711 has finished", NOTE);
         assertThat(visitor.barriersInBothLanguages(page, "steps")).isEmpty();
         page.selectOption("#step-skip [name=step]", "snapshot");
-        page.click("#step-skip button");
-        page.locator(".alert:has-text('snapshot')").waitFor();
+        press(page, "Skip once");
+        assertThat(page.locator("#steps ~ .alert").allInnerTexts())
+                .contains("The next update does not wait for the step snapshot.")
+                .doesNotContain("The update waits for the step snapshot.");
 
         page.navigate("/" + FLEET + "/policy");
         page.click("#further summary");
