@@ -3,6 +3,7 @@ package io.hotfleet.system.simulate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
@@ -24,14 +25,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ReadmeScenarioTest {
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
-    private final List<String> block = CommandBlock.SCENARIO_VERDICT.lines();
-
-    /// The README ends with an ellipsis where the manual continues.
-    private final List<String> verdict = Stream.of(
-                    block.subList(0, block.size() - 1), List.of(""), CommandBlock.SCENARIO_FIGURES.lines())
-            .flatMap(List::stream)
-            .toList();
-
     @Test
     void theCommandPrintsTheVerdict() {
         String file = Page.words(CommandBlock.SCENARIO.lines(1).getFirst()).getLast();
@@ -39,7 +32,7 @@ class ReadmeScenarioTest {
         Cli.Result result = Simulation.run(Cli.ROOT.resolve(file));
 
         assertThat(result.exitCode()).as("%s", result).isZero();
-        assertThat(result.out().lines().map(String::strip)).containsExactlyElementsOf(verdict);
+        assertIsTheDocumentedVerdict(result.out());
     }
 
     @Test
@@ -52,8 +45,17 @@ class ReadmeScenarioTest {
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> bash(requests.get(1), token), response -> !response.contains("is running"));
 
-        assertThat(text.lines().map(String::strip)).containsExactlyElementsOf(verdict);
+        assertIsTheDocumentedVerdict(text);
         assertThat(bash(requests.getLast(), token)).startsWith("Check of fabrikam");
+    }
+
+    /// The README omits lines where it has an ellipsis, and the manual has the end.
+    private static void assertIsTheDocumentedVerdict(String verdict) {
+        List<String> documented = Stream.concat(
+                        CommandBlock.SCENARIO_VERDICT.lines().stream().map(line -> line.equals("…") ? ">>>>" : line),
+                        CommandBlock.SCENARIO_FIGURES.lines().stream())
+                .toList();
+        assertLinesMatch(documented, verdict.lines().map(String::strip).toList());
     }
 
     private static String bash(String request, String token) throws IOException, InterruptedException {
