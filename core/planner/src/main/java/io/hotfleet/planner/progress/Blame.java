@@ -122,7 +122,11 @@ record Blame(UnitProgress unit, Member member) {
 
     /// A machine that follows another product's later ring in an order is none, because that ring would wait for it.
     boolean isPilot() {
-        return goesWithPilots(member, new HashSet<>());
+        boolean isInPilotRing = unit.reader()
+                .in()
+                .policy()
+                .isPilotRing(unit.facts().snapshot().unit().ring());
+        return isInPilotRing && goesWithPilots(member, new HashSet<>());
     }
 
     private boolean goesWithPilots(Member machine, Set<Integer> visited) {

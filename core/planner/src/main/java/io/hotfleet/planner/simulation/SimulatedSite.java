@@ -1,6 +1,7 @@
 package io.hotfleet.planner.simulation;
 
 import io.hotfleet.planner.cluster.Outage;
+import io.hotfleet.planner.decision.WindowCache;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
 import io.hotfleet.planner.memory.VirtualTime;
@@ -23,6 +24,7 @@ public final class SimulatedSite {
     final Conditions conditions;
 
     private final Topology topology;
+    private final WindowCache windows = new WindowCache();
     private final @Nullable SimulatedMachine[] machines;
     private final Map<String, List<Outage>> witnessOutages = new HashMap<>();
     private final Map<String, AgentClusterCheck.Peers> clusterOf = new HashMap<>();
@@ -105,7 +107,8 @@ public final class SimulatedSite {
         // Where agents report only results, no node is cut off, so the engine knows no more of a cluster than they do.
         boolean mayLackPartner =
                 canFail && (reportsEverything() || topology.dependencies().hasMachine(command.machine()));
-        if (!mayLackPartner && !LateRestarts.leavesWindow(time.fleet().model(), command.machine(), time.minute())) {
+        if (!mayLackPartner
+                && !LateRestarts.leavesWindow(time.fleet().model(), command.machine(), time.minute(), windows)) {
             return Optional.empty();
         }
         return Optional.ofNullable(SlotGrants.refusedRestarts(time.fleet().context(), List.of(command), time.minute())

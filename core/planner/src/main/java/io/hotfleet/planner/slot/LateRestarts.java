@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.decision.UnitDecider;
+import io.hotfleet.planner.decision.WindowCache;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.topology.Topology;
@@ -22,13 +23,13 @@ public final class LateRestarts {
 
     /// Whether a restart of the usual length that begins in this minute would leave the machine's window. It reads no
     /// unit, and so knows nothing of requests and expedites.
-    public static boolean leavesWindow(FleetModel fleet, int machine, long minute) {
+    public static boolean leavesWindow(FleetModel fleet, int machine, long minute, WindowCache windows) {
         Topology topology = fleet.topology();
         MaintenanceWindow window = topology.window(topology.unitNumberOf(machine));
         if (window == null || isNode(topology, machine)) {
             return false;
         }
-        MaintenanceWindow.Span span = window.at(minute);
+        MaintenanceWindow.Span span = windows.at(window, minute);
         long end = minute
                 + Minutes.notBefore(
                         fleet.plan().definition().assumptions().restart().seconds());
@@ -49,7 +50,7 @@ public final class LateRestarts {
         Command open = unit.state().open();
         boolean isLate = open != null
                 && open.restart()
-                && leavesWindow(fleet, open.machine(), minute)
+                && leavesWindow(fleet, open.machine(), minute, new WindowCache())
                 && decider.freeUntil(unit, open.at()) <= open.at()
                 && decider.freeUntil(unit, minute) <= minute;
         return isLate

@@ -8,6 +8,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.HostedMachines;
+import io.hotfleet.planner.decision.WindowCache;
 import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
@@ -186,7 +187,7 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
             int machine = command.machine();
             if (in.topology().isClustered(machine)
                     || in.topology().dependencies().hasMachine(machine)
-                    || LateRestarts.leavesWindow(in.model(), machine, minute)) {
+                    || LateRestarts.leavesWindow(in.model(), machine, minute, new WindowCache())) {
                 asking.put(
                         command.id(),
                         SlotCandidate.of(in.topology(), in.topology().machine(machine)));

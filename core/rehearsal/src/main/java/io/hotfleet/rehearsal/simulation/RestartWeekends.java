@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +31,9 @@ public final class RestartWeekends {
     private final ZoneId fleetZone;
     private final Map<String, ZoneId> zones = new HashMap<>();
     private final Map<PatchMonth, BitSet> busy = new HashMap<>();
+    private final Set<Restart> noted = new HashSet<>();
+
+    private record Restart(long minute, ZoneId zone, String product) {}
 
     /// The time from one Patch Tuesday to the next, for the products that share a calendar.
     public record PatchMonth(String calendar, YearMonth month) {}
@@ -54,6 +58,10 @@ public final class RestartWeekends {
         ZoneId zone = machine.window() == null
                 ? fleetZone
                 : zones.computeIfAbsent(machine.window().zone(), ZoneId::of);
+        Restart restart = new Restart(report.at(), zone, machine.facts().product());
+        if (!noted.add(restart)) {
+            return;
+        }
         LocalDate day = LocalDate.ofInstant(Minutes.instant(report.at()), zone);
         int days = (int) ChronoUnit.DAYS.between(firstSaturday, day);
         if (days >= 0 && days % 7 < 2 && days / 7 < total) {
