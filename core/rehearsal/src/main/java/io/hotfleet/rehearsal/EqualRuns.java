@@ -52,10 +52,11 @@ final class EqualRuns {
                 && !dependsOnEntitlements(input);
     }
 
-    /// Whether every machine had each update before the next month's appeared.
+    /// Whether no machine got an update after the next month's appeared. A machine that is held for good is not late,
+    /// because it installs nothing in any run.
     static boolean isInTime(FleetSummary cumulative) {
         return cumulative.months().stream()
-                .allMatch(month -> month.pending() + month.failed() == 0
+                .allMatch(month -> month.failed() == 0
                         && (month.exposureDays() == null
                                 || month.exposureDays().max().compareTo(DAYS_IN_TIME) < 0));
     }

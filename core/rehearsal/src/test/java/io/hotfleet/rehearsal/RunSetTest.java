@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,6 +56,19 @@ class RunSetTest {
         assertThat(distinct.specs()).hasSize(runs);
     }
 
+    @Test
+    void aHostThatIsHeldForGoodCostsNoFurtherRun() throws InterruptedException {
+        RehearsalPlan plan = Rehearsal.of("""
+                        defaults: {window: saturday 22:00-04:00}
+                        servers: [{name: [host, spare], roles: [hyper-v]}, {name: [a, b], runsOn: host}]
+                        neverTogether: [{name: web, machines: [a, b]}]
+                        """).from("2030-01").to("2030-04").prepare();
+        RunSet distinct = RunSet.distinct(plan);
+
+        assertThat(report(distinct)).isEqualTo(report(new RunSet(plan))).contains("\"pending\": 1");
+        assertThat(distinct.specs()).hasSize(2);
+    }
+
     static IntStream seeds() {
         return IntStream.rangeClosed(1, Integer.getInteger("hotfleet.seeds", 12));
     }
@@ -86,6 +100,7 @@ class RunSetTest {
                 clusters: [{name: hv, nodes: [h1, h2, h3], witness: cloud, roles: [hyper-v]}]
                 neverTogether: [{name: pair, machines: [s1, s2]}]
                 servers:
+                  - {name: solo, roles: [hyper-v]}
                 """.formatted(
                                 pick(random, "up-to-date", "up-to-date", "KB5048667"),
                                 pick(random, "with-restart", "install", "report"),
@@ -104,8 +119,11 @@ class RunSetTest {
                 "licence: unknown",
                 "window: 1st sunday 01:00-07:00",
                 "window: 3rd friday 20:00-23:00",
+                "window: 2nd sunday 01:00-07:00",
+                "window: monday 02:00-02:20",
                 "product: windows-server-2016, kb: up-to-date, extendedSecurityUpdates: false",
                 "product: windows-server-2016, kb: up-to-date");
+        boolean holdsHost = random.nextBoolean();
         for (int i = 1; i <= 8; i++) {
             String fact = random.nextInt(7) == 0
                     ? rare.get(random.nextInt(rare.size()))
@@ -117,7 +135,10 @@ class RunSetTest {
                             "window: wednesday 19:00-23:00");
             file.append("  - {name: s%d, roles: [%s], runsOn: %s, %s}\n"
                     .formatted(
-                            i, pick(random, "iis", "sql", "file-server"), pick(random, "h1", "h2", "esx-" + i), fact));
+                            i,
+                            pick(random, "iis", "sql", "file-server"),
+                            i <= 2 && holdsHost ? "solo" : pick(random, "h1", "h2", "solo", "esx-" + i),
+                            fact));
         }
         return file.toString();
     }
