@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +32,9 @@ public final class Catalogue {
     private final Map<String, OtherUpdate> otherUpdates;
     private final Vulnerabilities vulnerabilities;
     private final TreeMap<String, ReleaseHistory> histories = new TreeMap<>();
+
+    /// Every simulated fleet needs them for all products, and a stress test has thousands of fleets.
+    private final Map<String, List<Release>> withPreviews = new ConcurrentHashMap<>();
 
     private Catalogue(
             Map<String, Map<String, Release>> rows,
@@ -120,6 +124,12 @@ public final class Catalogue {
     /// Everything that a machine's build can stand for, in the order of [#releases]. Previews are never offered, so
     /// only code that recognises installed updates needs them.
     public List<Release> releasesAndPreviews(String product) {
+        return histories.containsKey(product)
+                ? withPreviews.computeIfAbsent(product, this::listWithPreviews)
+                : listWithPreviews(product);
+    }
+
+    private List<Release> listWithPreviews(String product) {
         Stream<Release> previews = Stream.concat(
                         otherUpdates.keySet().stream(),
                         outOfBand(SharedHistory.calendarOf(product)).stream().map(Release::kb))
