@@ -161,18 +161,20 @@ class NewServerResource {
                 .map(cell -> '"' + cell.replace("\"", "\"\"") + '"')
                 .collect(Collectors.joining(","));
         // Until it is in its ring it may have no window, but it has no agent yet either.
-        patch.apply(ClientMultipartForm.create()
-                .attribute("fleet", fleet, null)
-                .attribute("anyTime", String.valueOf(window == null), null)
-                .attribute("columns", TableChoices.ONLY, null)
-                // It may have the name of a retired one.
-                .attribute("overwriteEdits", "all", null)
-                .attribute("yes", "true", null)
-                .binaryFileUpload(
-                        "files",
-                        "form.csv",
-                        Buffer.buffer("name,product,roles,window,domain\n" + row + "\n"),
-                        MediaType.APPLICATION_OCTET_STREAM));
+        patch.apply(
+                /* withoutPlans= */ true,
+                ClientMultipartForm.create()
+                        .attribute("fleet", fleet, null)
+                        .attribute("anyTime", String.valueOf(window == null), null)
+                        .attribute("columns", TableChoices.ONLY, null)
+                        // It may have the name of a retired one.
+                        .attribute("overwriteEdits", "all", null)
+                        .attribute("yes", "true", null)
+                        .binaryFileUpload(
+                                "files",
+                                "form.csv",
+                                Buffer.buffer("name,product,roles,window,domain\n" + row + "\n"),
+                                MediaType.APPLICATION_OCTET_STREAM));
     }
 
     private static Window window(Server form, Policy policy) {

@@ -155,14 +155,16 @@ class ReadinessResource {
         HotpatchQuestion question = HotpatchQuestion.of(inventory, fleet);
         if (!question.servers().isEmpty()) {
             // The table has no windows, and each server keeps its own.
-            patch.apply(ClientMultipartForm.create()
-                    .attribute("fleet", fleet, null)
-                    .attribute("anyTime", "true", null)
-                    .binaryFileUpload(
-                            "files",
-                            "hotpatching.csv",
-                            Buffer.buffer(question.table(answer)),
-                            MediaType.APPLICATION_OCTET_STREAM));
+            patch.apply(
+                    /* withoutPlans= */ true,
+                    ClientMultipartForm.create()
+                            .attribute("fleet", fleet, null)
+                            .attribute("anyTime", "true", null)
+                            .binaryFileUpload(
+                                    "files",
+                                    "hotpatching.csv",
+                                    Buffer.buffer(question.table(answer)),
+                                    MediaType.APPLICATION_OCTET_STREAM));
         }
         return Address.seeOther("/fleets/{fleet}/setup", fleet);
     }

@@ -8,6 +8,7 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
@@ -24,7 +25,7 @@ public interface AppliedFiles {
     @Path("apply")
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces(MediaType.APPLICATION_JSON)
-    ApplyResult apply(ClientMultipartForm request);
+    ApplyResult apply(@QueryParam("withoutPlans") boolean withoutPlans, ClientMultipartForm request);
 
     @POST
     @Path("setup")

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
@@ -177,7 +178,10 @@ class SetupResource {
 
     private Response previewOrApply(Upload upload, SetupProposal proposal, boolean applies) {
         SetupForm form = upload.form();
-        ApplyResult ofFiles = patch.apply(form.apply(upload.fleet(), proposal, List.of(), true));
+        // The last button only checks that the preview still holds, which needs no plan.
+        Function<List<String>, ApplyResult> dryRun = further ->
+                patch.apply(/* withoutPlans= */ applies, form.apply(upload.fleet(), proposal, further, true));
+        ApplyResult ofFiles = dryRun.apply(List.of());
         NewServers newServers = newServers(upload, ofFiles.unanswered(), applies);
         List<GroupChoice> groups = upload.asks()
                 ? groupsOfNewFleet(upload, proposal)
@@ -193,18 +197,21 @@ class SetupResource {
                 : groups.stream().map(GroupChoice::choice).toList();
         List<String> answers = Stream.concat(aboutGroups.stream(), newServers.choices().stream())
                 .toList();
-        ApplyResult withGroups =
-                aboutGroups.isEmpty() ? ofFiles : patch.apply(form.apply(upload.fleet(), proposal, aboutGroups, true));
-        ApplyResult preview = newServers.choices().isEmpty()
-                ? withGroups
-                : patch.apply(form.apply(upload.fleet(), proposal, answers, true));
-        ApplyPreview shown = new ApplyPreview(preview, withGroups.changes(), form.renamed);
+        ApplyResult withGroups = aboutGroups.isEmpty() ? ofFiles : dryRun.apply(aboutGroups);
+        ApplyResult preview = newServers.choices().isEmpty() ? withGroups : dryRun.apply(answers);
         String fingerprint = preview.review().fingerprint();
         boolean wasShown = preview.created() || fingerprint.equals(form.fingerprint);
-        if (!applies || !wasShown || !shown.isConfirmedBy(form.accepted)) {
+        boolean isConfirmed =
+                wasShown && new ApplyPreview(preview, withGroups.changes(), form.renamed).isConfirmedBy(form.accepted);
+        if (!applies || !isConfirmed) {
+            ApplyResult planned = applies
+                    ? patch.apply(/* withoutPlans= */ false, form.apply(upload.fleet(), proposal, answers, true))
+                    : preview;
+            ApplyPreview shown = new ApplyPreview(planned, withGroups.changes(), form.renamed);
             return page(new PreviewStep(upload, proposal, shown, newServers, groups, Rejection.NONE, applies));
         }
         ApplyResult applied = patch.apply(
+                /* withoutPlans= */ true,
                 form.apply(upload.fleet(), proposal, answers, false).attribute("fingerprint", fingerprint, null));
         // New servers need agents, and perhaps still an answer about hotpatching.
         boolean needsSetup = applied.created()

@@ -49,6 +49,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
@@ -114,11 +115,15 @@ class ApplyResource {
             responseCode = "428",
             description = "A machine, a protection or an edit would be lost, and that is not confirmed")
     @APIResponse(responseCode = "422", description = "A machine has no maintenance window, or cannot be registered")
-    public Response apply(@BeanParam FilesForm form, @Context HttpHeaders headers, @Context Request http) {
+    public Response apply(
+            @BeanParam FilesForm form,
+            @RestQuery boolean withoutPlans,
+            @Context HttpHeaders headers,
+            @Context Request http) {
         ApplyRequest request = ApplyRequest.of(form, FleetFiles.sources(form.files, form.columns), null, null);
         VendorData data = vendorData(headers);
-        ApplyResult result =
-                inMemory.take(WAIT_MAX, () -> FleetFiles.reading(() -> apply(request, data, new Local(headers))));
+        ApplyResult result = inMemory.take(
+                WAIT_MAX, () -> FleetFiles.reading(() -> apply(request, data, new Local(headers, withoutPlans))));
         return ApplyResponses.of(result, http, headers);
     }
 
@@ -144,8 +149,10 @@ class ApplyResource {
     /// Takes the same path as a declaration that is sent over REST, with its limits, checks and audit entry.
     private final class Local implements Registry {
         private final HttpHeaders headers;
+        private final boolean withoutPlans;
 
-        Local(HttpHeaders headers) {
+        Local(HttpHeaders headers, boolean withoutPlans) {
+            this.withoutPlans = withoutPlans;
             this.headers = headers;
         }
 
@@ -161,12 +168,12 @@ class ApplyResource {
 
         @Override
         public DeclarationResult preview(FleetId fleet, Declaration declaration, boolean prune) {
-            return declarations.preview(fleet, prune, checked(declaration), headers);
+            return declarations.preview(fleet, prune, withoutPlans, checked(declaration), headers);
         }
 
         @Override
         public DeclarationResult apply(FleetId fleet, Declaration declaration, boolean prune) {
-            return declarations.put(fleet, prune, /* anyTime= */ true, checked(declaration), headers);
+            return declarations.put(fleet, prune, /* anyTime= */ true, withoutPlans, checked(declaration), headers);
         }
 
         private DeclarationBody checked(Declaration declaration) {

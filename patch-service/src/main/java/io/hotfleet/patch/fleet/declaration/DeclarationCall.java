@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param retired the machines that were taken out of the body, because they stay retired
 /// @param authorization the caller's header, which is passed on
+/// @param withoutPlans whether the caller is content with the earliest possible times of the next updates
 /// @param abandoned ends the plans, but not the writes
 @NullMarked
 record DeclarationCall(
@@ -26,15 +27,17 @@ record DeclarationCall(
         Set<String> retired,
         String caller,
         @Nullable String authorization,
+        boolean withoutPlans,
         BooleanSupplier abandoned) {
 
     /// Neither service may register these again.
     DeclarationCall without(Set<String> machines) {
-        return new DeclarationCall(fleet, body.without(machines), prune, machines, caller, authorization, abandoned);
+        return new DeclarationCall(
+                fleet, body.without(machines), prune, machines, caller, authorization, withoutPlans, abandoned);
     }
 
     DeclarationCall with(DeclarationBody corrected) {
-        return new DeclarationCall(fleet, corrected, prune, retired, caller, authorization, abandoned);
+        return new DeclarationCall(fleet, corrected, prune, retired, caller, authorization, withoutPlans, abandoned);
     }
 
     FleetDeclaration declaration() {

@@ -54,10 +54,11 @@ class DeclarationResource {
             @PathParam("fleet") FleetId fleet,
             @RestQuery("prune") boolean prune,
             @RestQuery("anyTime") boolean anyTime,
+            @RestQuery boolean withoutPlans,
             @NotNull DeclarationBody body,
             @Context HttpHeaders headers) {
         fleets.requireWindows(fleet, body, anyTime);
-        return service.apply(call(fleet, body, prune, headers));
+        return service.apply(call(fleet, body, prune, withoutPlans, headers));
     }
 
     @POST
@@ -66,12 +67,14 @@ class DeclarationResource {
     public DeclarationResult preview(
             @PathParam("fleet") FleetId fleet,
             @RestQuery("prune") boolean prune,
+            @RestQuery boolean withoutPlans,
             @NotNull DeclarationBody body,
             @Context HttpHeaders headers) {
-        return service.preview(call(fleet, body, prune, headers));
+        return service.preview(call(fleet, body, prune, withoutPlans, headers));
     }
 
-    private DeclarationCall call(FleetId fleet, DeclarationBody body, boolean prune, HttpHeaders headers) {
+    private DeclarationCall call(
+            FleetId fleet, DeclarationBody body, boolean prune, boolean withoutPlans, HttpHeaders headers) {
         return new DeclarationCall(
                 fleet,
                 body,
@@ -79,6 +82,7 @@ class DeclarationResource {
                 Set.of(),
                 caller.get().subject(),
                 headers.getHeaderString(HttpHeaders.AUTHORIZATION),
+                withoutPlans,
                 caller.hasLeft());
     }
 }

@@ -144,15 +144,19 @@ class DeclarationService {
     /// Without a plan it has the earliest possible times, so that no plan can keep a change from being applied.
     DeclarationResult preview(DeclarationCall call) {
         Function<Boolean, Unplanned> read = withPlan -> Refusals.translating(() -> read(call, withPlan));
-        Unplanned previewed = plans.ifFree(call.fleet(), () -> withNext(read.apply(true), call.abandoned()))
-                .flatMap(Function.identity())
-                .orElseGet(() -> read.apply(false));
+        Optional<Unplanned> planned = call.withoutPlans()
+                ? Optional.empty()
+                : plans.ifFree(call.fleet(), () -> withNext(read.apply(true), call.abandoned()))
+                        .flatMap(Function.identity());
+        Unplanned previewed = planned.orElseGet(() -> read.apply(false));
         DeclarationResult result = previewed.result();
         if (result.created() || !previewed.comparison().difference().changesFleet()) {
             return result;
         }
-        boolean plannable =
-                result.ringWarnings().stream().map(Diagnostic::code).noneMatch(DiagnosticCode.PLAN_UNAVAILABLE::equals);
+        boolean plannable = !call.withoutPlans()
+                && result.ringWarnings().stream()
+                        .map(Diagnostic::code)
+                        .noneMatch(DiagnosticCode.PLAN_UNAVAILABLE::equals);
         FleetChange change = new FleetChange.Edit(
                 copy -> applyTo(copy, call.declaration(), previewed.comparison().applied()));
         ChangePreview effect = (plannable
@@ -252,12 +256,12 @@ class DeclarationService {
             return live.read(
                     id,
                     in -> copied(
-                            id,
+                            call,
                             withPlan,
                             compare(in, call),
                             plans.context(in.sql(), in.row(), in.live(), in.known(), in.real())));
         } catch (FleetNotFound absent) {
-            return copied(id, withPlan, ofAbsentFleet(call), null);
+            return copied(call, withPlan, ofAbsentFleet(call), null);
         }
     }
 
@@ -268,18 +272,22 @@ class DeclarationService {
         return live.database().snapshotByKeys(sql -> ofNewFleet(sql, call.fleet(), call.body(), pause, minute));
     }
 
-    private Unplanned copied(FleetId id, boolean withPlan, Comparison comparison, @Nullable LiveContext original) {
+    private Unplanned copied(
+            DeclarationCall call, boolean withPlan, Comparison comparison, @Nullable LiveContext original) {
         ResultingFleet fleet = comparison.difference().afterwards();
         DeclarationResult result = comparison.result();
         long minute = Minutes.of(result.at());
         if (withPlan && fleet.roster().machines.size() <= plans.machinesMax()) {
-            return new Unplanned(comparison, result, InMemoryLiveFleet.of(id.value(), fleet, original, minute));
+            return new Unplanned(
+                    comparison, result, InMemoryLiveFleet.of(call.fleet().value(), fleet, original, minute));
         }
         Topology topology = fleet.model().topology();
         List<Diagnostic> warnings = new ArrayList<>();
         LostReleases.of(topology, fleet.plan().definition())
                 .ifPresent(lost -> warnings.add(lost.from(minute).diagnostic(topology)));
-        warnings.add(Diagnostic.of(DiagnosticCode.PLAN_UNAVAILABLE, plans.machinesMax()));
+        if (!call.withoutPlans()) {
+            warnings.add(Diagnostic.of(DiagnosticCode.PLAN_UNAVAILABLE, plans.machinesMax()));
+        }
         return new Unplanned(comparison, result.planned(fleet.nextUpdates(minute), warnings), null);
     }
 

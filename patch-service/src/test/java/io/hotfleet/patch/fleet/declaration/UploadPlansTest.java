@@ -71,12 +71,32 @@ class UploadPlansTest {
         assertThat(others.getLast().get("paces")).hasSize(2);
     }
 
+    @Test
+    void aCallerWhoHasSeenThePlanAppliesWithoutIt() {
+        String path = "fleets/" + fleet + "/declaration";
+        JsonNode planned = Api.post(path + "/preview", DECLARATION).ok();
+
+        JsonNode unplanned =
+                Api.post(path + "/preview?withoutPlans=true", DECLARATION).ok();
+        JsonNode applied = Api.put(path + "?withoutPlans=true", DECLARATION).ok();
+
+        assertThat(List.of(unplanned, applied)).allSatisfy(result -> {
+            assertThat(result.get("next")).isNotEmpty().isNotEqualTo(planned.get("next"));
+            assertThat(result.toString()).doesNotContain("PLAN_UNAVAILABLE");
+            assertThat(result.get("changes")).isEqualTo(planned.get("changes"));
+            assertThat(result.at("/review/fingerprint").asText())
+                    .isNotEmpty()
+                    .isEqualTo(planned.at("/review/fingerprint").asText());
+        });
+        assertThat(Api.get("fleets/" + fleet + "/machines").get("items")).hasSize(3);
+    }
+
     /// @param outOfTime is asked between the steps of the plan
     private DeclarationResult apply(BooleanSupplier outOfTime) {
         DeclarationBody body = StrictJson.read(
                 new ByteArrayInputStream(DECLARATION.getBytes(StandardCharsets.UTF_8)), DeclarationBody.class);
         return declarations.apply(
-                new DeclarationCall(new FleetId(fleet), body, false, Set.of(), "admin", null, outOfTime));
+                new DeclarationCall(new FleetId(fleet), body, false, Set.of(), "admin", null, false, outOfTime));
     }
 
     private static JsonNode setUp() {
