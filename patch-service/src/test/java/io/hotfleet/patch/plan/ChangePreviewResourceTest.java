@@ -77,14 +77,14 @@ class ChangePreviewResourceTest {
     }
 
     @Test
-    void theOutcomeAloneIsThatOfTheWholePreview() {
+    void onlyAnActionOnARolloutCanOmitTheComparison() {
         String change = "{'action': 'RESUME_FLEET'}";
 
         JsonNode alone = Api.post(fleet + "/change-preview?onlyOutcome=true", json(change))
                 .ok();
 
-        assertThat(alone.get("outcome")).isNotNull().isEqualTo(preview(change).get("outcome"));
-        assertThat(alone.has("outcomeBefore")).isFalse();
+        assertThat(alone).isEqualTo(preview(change));
+        assertThat(alone.at("/outcome/month").asText()).isEqualTo("2025-01");
     }
 
     @Test

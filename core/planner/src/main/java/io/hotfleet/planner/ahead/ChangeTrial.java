@@ -154,7 +154,8 @@ public final class ChangeTrial {
         return new ChangeTrial(change, copy, copy);
     }
 
-    /// Only the risks and the outcome of a [#preview], without the plan of the unchanged fleet. Call it once.
+    /// Only the risks and the outcome of a [#preview], without the plan of the unchanged fleet. Call it once, and only
+    /// for actions on rollouts, which name their month.
     public ChangePreview outcome(BooleanSupplier outOfTime) {
         MonthProtection protectedAfter = MonthProtection.atStart(changed);
         UpdatePlan with = RunAhead.schedule(changed, throughNextMonth(), outOfTime);

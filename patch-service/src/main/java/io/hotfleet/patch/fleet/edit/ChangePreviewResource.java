@@ -47,7 +47,9 @@ class ChangePreviewResource {
         if (withoutPlans) {
             return plans.unplanned(fleet, proposed);
         }
-        return onlyOutcome
+        // For any other change, only the comparison shows which month it concerns.
+        boolean actsOnRollout = !proposed.steps().isEmpty();
+        return (onlyOutcome && actsOnRollout)
                 ? plans.outcome(fleet, proposed, caller.hasLeft())
                 : plans.preview(fleet, proposed, caller.hasLeft());
     }
