@@ -58,6 +58,11 @@ rules:
       - patch-database
       - simulator-database
     verbs: [get]
+  # It replaces a signing key that was restored from a copy, and Prometheus's token with it.
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [hotfleet-access, hotfleet-metrics]
+    verbs: [update]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

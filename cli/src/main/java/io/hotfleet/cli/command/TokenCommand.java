@@ -119,6 +119,12 @@ final class TokenCommand implements Callable<Integer> {
     private List<String> revoked = List.of();
 
     @Option(
+            names = "--allow",
+            paramLabel = "ID",
+            description = "make a token valid again that a restore on Kubernetes has suspended; repeatable")
+    private List<String> allowed = List.of();
+
+    @Option(
             names = "--kubectl",
             paramLabel = "COMMAND",
             description =
@@ -149,9 +155,10 @@ final class TokenCommand implements Callable<Integer> {
         }
         IssuedTokens tokens = new IssuedTokens(store);
         revoked.forEach(tokens::revoke);
+        allowed.forEach(tokens::allow);
         if (list) {
-            print(tokens.list());
-        } else if (revoked.isEmpty() && !rotate && !retire) {
+            print(tokens.list(), Set.copyOf(tokens.suspended()));
+        } else if (revoked.isEmpty() && allowed.isEmpty() && !rotate && !retire) {
             System.out.println(make(tokens));
         }
         return 0;
@@ -170,8 +177,8 @@ final class TokenCommand implements Callable<Integer> {
     }
 
     private String link() {
-        for (String other :
-                List.of("--days", "--list", "--machine", "--step", "--revoke", "--rotate-key", "--retire-keys")) {
+        for (String other : List.of(
+                "--days", "--list", "--machine", "--step", "--revoke", "--allow", "--rotate-key", "--retire-keys")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(other)) {
                 throw Failure.badInput("--link cannot be combined with " + other);
             }
@@ -209,13 +216,14 @@ final class TokenCommand implements Callable<Integer> {
                 .withSteps(step == null ? Set.of() : Set.of(step));
     }
 
-    private static void print(List<IssuedToken> tokens) {
+    private static void print(List<IssuedToken> tokens, Set<String> suspended) {
         System.out.printf(ROW, "id", "until (UTC)", "roles", "fleets", "name");
         for (IssuedToken token : tokens) {
+            String until = suspended.contains(token.id()) ? "suspended" : MINUTE.format(token.end());
             System.out.printf(
                     ROW,
                     token.id(),
-                    token.revoked() ? "revoked" : MINUTE.format(token.end()),
+                    token.revoked() ? "revoked" : until,
                     String.join(",", token.roles()),
                     String.join(",", token.fleets()),
                     token.name());

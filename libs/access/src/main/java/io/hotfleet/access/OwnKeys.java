@@ -40,7 +40,7 @@ final class OwnKeys implements VerificationKeyResolver {
         Set<String> listed = tokensByClosedKey.get(token.getKeyIdHeaderValue());
         if (listed != null && !listed.contains(id(token))) {
             throw new TokenRefused(
-                    "The server was restored from a backup that does not list this token; create a new one.");
+                    "The server was restored from a backup that does not list this token as valid; create a new one.");
         }
         return keys.resolveKey(token, nesting);
     }

@@ -62,11 +62,9 @@ public record IssuedTokens(KeyStore store) {
     /// @throws Failure if there is none with this id
     public void revoke(String id) {
         change(tokens -> {
-            if (tokens.stream().noneMatch(token -> token.id().equals(id))) {
-                throw Failure.badInput("token %s does not exist or has expired; --list shows all tokens".formatted(id));
-            }
+            IssuedToken found = find(tokens, id);
             return tokens.stream()
-                    .map(token -> token.id().equals(id) ? token.takenBack() : token)
+                    .map(token -> token.equals(found) ? token.takenBack() : token)
                     .toList();
         });
         store.log("revoked the token " + id);
@@ -75,13 +73,55 @@ public record IssuedTokens(KeyStore store) {
     /// Ends every token that is not listed, and signs with a new key from now on. No service may be running, because
     /// it would not know that key yet.
     public void endUnlisted() {
+        store.change(files -> withNewKey(files, inForce(files)));
+        store.log("replaced the signing key; the earlier keys verify only the listed tokens");
+    }
+
+    /// The same for a list of unknown age, whose tokens may have been revoked since. Each is refused until somebody
+    /// calls [#allow].
+    public void suspendAll() {
+        store.change(files -> withNewKey(files, List.of()));
+        store.log("replaced the signing key, and suspended all tokens");
+    }
+
+    private static Map<KeyFile, String> withNewKey(Map<KeyFile, String> files, List<IssuedToken> allowed) {
+        PublicKeys closed = PublicKeys.of(files).with(key(files)).onlyFor(allowed);
+        files.put(KeyFile.PUBLIC, closed.text(List.of()));
+        files.put(KeyFile.SIGNING, SigningKey.generate().secret());
+        return published(files);
+    }
+
+    /// The ids of the listed tokens that wait for [#allow].
+    public List<String> suspended() {
+        Map<KeyFile, String> files = store.read();
+        PublicKeys keys = PublicKeys.of(files);
+        return inForce(files).stream()
+                .filter(token -> !token.revoked() && keys.suspends(token))
+                .map(IssuedToken::id)
+                .toList();
+    }
+
+    /// Makes a suspended token valid again.
+    ///
+    /// @throws Failure if there is none with this id, or it has been revoked
+    public void allow(String id) {
         store.change(files -> {
-            PublicKeys closed = PublicKeys.of(files).with(key(files)).onlyFor(inForce(files));
-            files.put(KeyFile.PUBLIC, closed.text(List.of()));
-            files.put(KeyFile.SIGNING, SigningKey.generate().secret());
+            IssuedToken token = find(inForce(files), id);
+            if (token.revoked()) {
+                throw Failure.badInput("token %s has been revoked; create a new one".formatted(id));
+            }
+            files.put(KeyFile.PUBLIC, PublicKeys.of(files).allowing(token).text(List.of()));
             return published(files);
         });
-        store.log("replaced the signing key; the earlier keys verify only the listed tokens");
+        store.log("allowed the token " + id);
+    }
+
+    private static IssuedToken find(List<IssuedToken> tokens, String id) {
+        return tokens.stream()
+                .filter(token -> token.id().equals(id))
+                .findAny()
+                .orElseThrow(() -> Failure.badInput(
+                        "token %s does not exist or has expired; --list shows all tokens".formatted(id)));
     }
 
     private void change(UnaryOperator<List<IssuedToken>> change) {

@@ -34,12 +34,38 @@ record PublicKeys(Map<String, JsonNode> byId) {
         byId.forEach((id, key) -> {
             ObjectNode copy = key.deepCopy();
             ArrayNode listed = copy.putArray(TokenIssuer.ONLY_FOR);
-            tokens.stream()
-                    .filter(token -> token.key() == null || token.key().equals(id))
-                    .forEach(token -> listed.add(token.id()));
+            tokens.stream().filter(token -> mayHaveSigned(id, token)).forEach(token -> listed.add(token.id()));
             closed.put(id, copy);
         });
         return new PublicKeys(closed);
+    }
+
+    /// Whether a key that verifies only some tokens may have signed this one, and does not verify it.
+    boolean suspends(IssuedToken token) {
+        return byId.keySet().stream().anyMatch(id -> suspends(id, token));
+    }
+
+    PublicKeys allowing(IssuedToken token) {
+        Map<String, JsonNode> allowing = new TreeMap<>();
+        byId.forEach((id, key) -> {
+            ObjectNode copy = key.deepCopy();
+            if (suspends(id, token)) {
+                copy.withArrayProperty(TokenIssuer.ONLY_FOR).add(token.id());
+            }
+            allowing.put(id, copy);
+        });
+        return new PublicKeys(allowing);
+    }
+
+    private boolean suspends(String keyId, IssuedToken token) {
+        JsonNode listed = byId.get(keyId).path(TokenIssuer.ONLY_FOR);
+        return mayHaveSigned(keyId, token)
+                && listed.isArray()
+                && listed.valueStream().noneMatch(id -> id.asText().equals(token.id()));
+    }
+
+    private static boolean mayHaveSigned(String keyId, IssuedToken token) {
+        return token.key() == null || token.key().equals(keyId);
     }
 
     /// @param revoked ids of tokens

@@ -66,6 +66,10 @@ public final class Bootstrap {
         }
         // last: a pod waits for the key first of all, and then finds its password as well
         secrets.metricsToken(secrets.signingKey());
+        if (new RestoredKey(secrets).suspendTokens()) {
+            Messages.print("the signing key was restored from a copy, so it has been replaced; its tokens are suspended"
+                    + " until you allow them (docs/backup.md#on-kubernetes)");
+        }
         // it starts when its password is there: it comes after us
         new ProgressWait("the database on " + host, Activity.UNSEEN).until(() -> prepared(address, passwords));
         Messages.print("keys, passwords, roles and databases are ready");

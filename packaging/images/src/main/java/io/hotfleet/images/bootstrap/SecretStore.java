@@ -10,6 +10,7 @@ import io.hotfleet.access.Role;
 import io.hotfleet.access.SigningKey;
 import io.hotfleet.stack.access.ClusterKey;
 import io.hotfleet.stack.access.KeyFile;
+import io.hotfleet.stack.access.KeyStore;
 import io.hotfleet.stack.postgres.DatabaseAddress;
 import io.hotfleet.stack.postgres.Encryption;
 import io.hotfleet.stack.postgres.Passwords;
@@ -17,13 +18,15 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Keys and passwords as Secrets of the client's namespace. Each is made if it is not there, and never changed.
-record SecretStore(KubernetesClient client) {
+/// Keys and passwords as Secrets of the client's namespace. Each is made if it is not there. Only [RestoredKey]
+/// changes one.
+record SecretStore(KubernetesClient client) implements KeyStore {
     /// What Prometheus shows when it reads metrics.
     static final String METRICS = "hotfleet-metrics";
 
@@ -45,9 +48,55 @@ record SecretStore(KubernetesClient client) {
 
     /// The token with which metrics are read. It lies beside the key that signs it, so a short life would save nothing.
     String metricsToken(SigningKey key) {
+        return kept(METRICS, "Opaque", forMetrics(key)).get(TOKEN);
+    }
+
+    void renewMetricsToken() {
+        update(METRICS, secret -> with(secret, forMetrics(signingKey())));
+    }
+
+    private static Map<String, String> forMetrics(SigningKey key) {
         Caller prometheus = new Caller("prometheus", Set.of(Role.VIEWER), Set.of(Caller.ALL_FLEETS));
-        return kept(METRICS, "Opaque", Map.of(TOKEN, key.token(prometheus, TEN_YEARS)))
-                .get(TOKEN);
+        return Map.of(TOKEN, key.token(prometheus, TEN_YEARS));
+    }
+
+    @Override
+    public Map<KeyFile, String> read() {
+        return keyFiles(named(ClusterKey.SECRET).require());
+    }
+
+    @Override
+    public void change(UnaryOperator<Map<KeyFile, String>> change) {
+        update(ClusterKey.SECRET, secret -> {
+            Map<String, String> texts = new TreeMap<>();
+            change.apply(keyFiles(secret)).forEach((file, text) -> texts.put(file.file(), text));
+            return with(secret, texts);
+        });
+    }
+
+    Resource<Secret> named(String name) {
+        return client.secrets().withName(name);
+    }
+
+    /// The API server refuses it if somebody else has changed the Secret meanwhile.
+    void update(String name, UnaryOperator<Secret> change) {
+        client.secrets().resource(change.apply(named(name).require())).update();
+    }
+
+    private static Secret with(Secret secret, Map<String, String> texts) {
+        return new SecretBuilder(secret)
+                .addToData(each(texts, SecretStore::encode))
+                .build();
+    }
+
+    private static Map<KeyFile, String> keyFiles(Secret secret) {
+        Map<KeyFile, String> files = new EnumMap<>(KeyFile.class);
+        for (KeyFile file : KeyFile.values()) {
+            if (secret.getData().containsKey(file.file())) {
+                files.put(file, decode(secret.getData().get(file.file())));
+            }
+        }
+        return files;
     }
 
     /// The password in a Secret.
