@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.patch.testing.Api;
+import io.hotfleet.patch.testing.LicensingStub;
 import io.quarkus.test.junit.QuarkusTest;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +31,18 @@ class RealFleetTest {
         assertThat(Api.get(path).at("/paused/reason").asText()).isEqualTo(FleetPause.NEW_FLEET);
         assertThat(heartbeatSeconds()).isEqualTo(300);
         assertThat(Api.put(path, "{}").ok().path("created").asBoolean()).isFalse();
+    }
+
+    @Test
+    void itIsDeletedOnlyTogetherWithItsPartInLicensingService() {
+        Api.put(path, "{}").ok();
+        LicensingStub.answer(path, 403, "{}");
+        assertThat(Api.call("DELETE", path, null).status()).isGreaterThanOrEqualTo(400);
+        assertThat(Api.call("GET", path, null).status()).isEqualTo(200);
+
+        LicensingStub.answer(path, 200, "{}");
+        assertThat(Api.call("DELETE", path, null).status()).isEqualTo(204);
+        assertThat(Api.call("GET", path, null).status()).isEqualTo(404);
     }
 
     @Test

@@ -62,7 +62,8 @@ public final class LicensingStub implements QuarkusTestResourceLifecycleManager 
         }
     }
 
-    /// From now on a GET of this path and query, below `/api/v1/`, gets this response. All others get 404.
+    /// From now on a request for this path and query, below `/api/v1/`, gets this response. Any other GET gets 404,
+    /// and any other DELETE succeeds.
     public static void answer(String path, int status, Object body) {
         String url = ConfigProvider.getConfig().getValue("hotfleet.licensing.url", String.class);
         // Over HTTP, because the stub runs in another class loader.
@@ -78,6 +79,8 @@ public final class LicensingStub implements QuarkusTestResourceLifecycleManager 
         String path = exchange.getRequestURI().toString();
         if (exchange.getRequestMethod().equals("PUT")) {
             responses.put(path, new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            exchange.sendResponseHeaders(204, -1);
+        } else if (exchange.getRequestMethod().equals("DELETE") && !responses.containsKey(path)) {
             exchange.sendResponseHeaders(204, -1);
         } else {
             String[] response = responses.getOrDefault(path, "404 {}").split(" ", 2);

@@ -124,14 +124,21 @@ class FleetResource {
     @Operation(
             summary = "Delete a fleet and all its data",
             description = "Also succeeds if the fleet does not exist. A simulated fleet is deleted from all three"
-                    + " services. A real fleet's machines, keys and costs stay in licensing-service until you delete it there."
+                    + " services. A real fleet is also deleted from licensing-service, with its machines' keys and costs, and stays"
+                    + " unchanged if that fails."
                     + " Only an administrator can delete a real fleet.")
     public void delete(@PathParam("fleet") FleetId fleet, @Context HttpHeaders headers) {
-        if (!service.delete(fleet, () -> caller.requireRightToDeleteReal(fleet))) {
+        String user = headers.getHeaderString(HttpHeaders.AUTHORIZATION);
+        // The fleet is locked meanwhile, so no machine gets a command without its facts.
+        Runnable ifReal = () -> {
+            caller.requireRightToDeleteReal(fleet);
+            licensing.delete(fleet.value(), user);
+        };
+        if (!service.delete(fleet, ifReal)) {
             return;
         }
         try {
-            licensing.deleteIfSimulated(fleet.value(), headers.getHeaderString(HttpHeaders.AUTHORIZATION));
+            licensing.deleteIfSimulated(fleet.value(), user);
         } catch (CallRefused | ServiceUnavailable e) {
             // The deletion here has been committed, and the next simulated fleet of this name replaces the rest.
             Log.warnf("Simulated fleet %s was deleted, but remains in licensing-service: %s", fleet, e.getMessage());

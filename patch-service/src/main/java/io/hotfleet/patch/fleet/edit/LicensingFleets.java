@@ -10,12 +10,16 @@ import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// licensing-service's part of deleting a simulated fleet. The call carries the user's token, so that service
+/// licensing-service's part of deleting a fleet. The calls carry the user's token, so that service
 /// authorises and audits the user.
 @NullMarked
 @RegisterRestClient(configKey = "licensing-service")
 @Repeated(service = "licensing-service", wholeFleet = true)
 interface LicensingFleets {
+    @DELETE
+    @Path("api/v1/fleets/{fleet}")
+    void delete(@PathParam("fleet") String fleet, @HeaderParam(HttpHeaders.AUTHORIZATION) @Nullable String user);
+
     /// Keeps a real fleet of that name.
     @DELETE
     @Path("api/v1/fleets/{fleet}/simulation")

@@ -58,6 +58,19 @@ class CurlTutorialTest {
     }
 
     @Test
+    void deletingARealFleetAlsoDeletesItInLicensingService() {
+        String fleet = "/api/v1/fleets/deleted";
+        assertThat(apis.send("licensing-service", "PUT", fleet, "{}").statusCode())
+                .isEqualTo(201);
+        assertThat(apis.send("patch-service", "PUT", fleet, "{}").statusCode()).isLessThan(300);
+
+        assertThat(apis.send("patch-service", "DELETE", fleet, "").statusCode()).isEqualTo(204);
+
+        assertThat(apis.send("licensing-service", "GET", fleet, "").statusCode())
+                .isEqualTo(404);
+    }
+
+    @Test
     void aRealFleetIsPatchedWithCurl(@TempDir Path folder) throws IOException, InterruptedException {
         String token = SharedStack.token(SharedStack.CLI);
 
