@@ -12,6 +12,7 @@ import io.hotfleet.cli.live.NotifyCommand;
 import io.hotfleet.cli.live.ReleaseCommand;
 import io.hotfleet.cli.live.RequestCommand;
 import io.hotfleet.cli.live.RolloutCommand;
+import io.hotfleet.cli.live.WebhookCommand;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Installation;
 import java.util.List;
@@ -81,6 +82,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                             ReleaseCommand.class,
                             ReportCommand.class,
                             NotifyCommand.class,
+                            WebhookCommand.class,
                             LoginCommand.class,
                             LogoutCommand.class,
                             TokenCommand.class, //

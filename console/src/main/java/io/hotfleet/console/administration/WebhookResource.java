@@ -88,6 +88,7 @@ class WebhookResource {
             @RestForm String authorizationSecret,
             @RestForm String report,
             @RestForm String fields,
+            @RestForm String events,
             @RestForm boolean editing) {
         Optional<Webhook> stored = find(patch.webhooks(fleet).items(), name);
         if (!editing && stored.isPresent()) {
@@ -99,7 +100,8 @@ class WebhookResource {
                 Address.orNull(signingSecret),
                 Address.orNull(authorizationSecret),
                 Address.orNull(report),
-                fields(Objects.toString(fields, "")));
+                fields(Objects.toString(fields, "")),
+                Address.orNull(events));
         patch.putWebhook(
                 fleet,
                 Address.required("/name", name),

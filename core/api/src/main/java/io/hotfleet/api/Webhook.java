@@ -37,9 +37,21 @@ public record Webhook(
                 @Nullable String signingSecret,
                 @Nullable String authorizationSecret,
                 @Nullable String report,
-                Map<String, String> fields) {
+                Map<String, String> fields,
+                @Nullable String events) {
             return new Receiver(
-                    kind, url, signingSecret, authorizationSecret, report, fields, null, null, null, null, null, null);
+                    kind,
+                    url,
+                    signingSecret,
+                    authorizationSecret,
+                    report,
+                    fields,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    events);
         }
 
         /// The same with those settings of another receiver that the console's form lacks.
@@ -56,7 +68,7 @@ public record Webhook(
                     other.submit,
                     other.transitions,
                     other.transitionFields,
-                    other.events);
+                    events);
         }
     }
 }

@@ -248,6 +248,7 @@ class FormsInBrowserTest {
                         .field("name", "changes-#", "two words")
                         .field("kind", "jira")
                         .field("url", NOBODY_LISTENS, "ftp://127.0.0.1/")
+                        .field("events", null)
                         .field("signingSecret", null, "two words")
                         .field("authorizationSecret", null, "two words")
                         .field("report", null, "no address", "ftp://127.0.0.1/")

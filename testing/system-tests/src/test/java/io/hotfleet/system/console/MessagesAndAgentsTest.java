@@ -30,6 +30,29 @@ class MessagesAndAgentsTest {
     private Path folder;
 
     @Test
+    void aWebhooksEventsAreChosenWithTheCommandAndInTheConsole(Visitor visitor) throws Exception {
+        SampleFleet.enterMany("hooked", 1);
+        String url = "--url=http://127.0.0.1:1/downtime";
+        assertThat(CLI.run("webhook", "add", "hooked", "prtg", url, "--events=reboots")
+                        .err())
+                .containsExactly("hotfleet: --events: must match \"rollouts|restarts\"");
+        assertThat(CLI.run("webhook", "add", "hooked", "prtg", url, "--events=restarts")
+                        .out())
+                .containsPattern("prtg .* restarts");
+        assertThat(CLI.run("webhook", "add", "hooked", "prtg", url).err()).anyMatch(line -> line.contains("--replace"));
+
+        Page page = visitor.signedIn("admin", new NewContextOptions());
+        page.navigate("/fleets/hooked/webhooks?edit=prtg");
+        assertThat(page.getByLabel("Events").inputValue()).isEqualTo("restarts");
+        page.getByLabel("Events").selectOption("Rollouts");
+        press(page, "Save");
+        assertThat(CLI.run("webhook", "list", "hooked").out()).containsPattern("prtg .* rollouts");
+
+        assertThat(CLI.run("webhook", "remove", "hooked", "prtg").exitCode()).isZero();
+        assertThat(CLI.run("webhook", "list", "hooked").out()).contains("no webhooks");
+    }
+
+    @Test
     void targetIsAddedEditedAndTested(Visitor visitor) throws Exception {
         SampleFleet.enterMany("messaged", 1);
         Page page = visitor.signedIn("admin", new NewContextOptions());

@@ -54,7 +54,8 @@ final class ResidentCommand {
             "rollout",
             "simulate",
             "status",
-            "token");
+            "token",
+            "webhook");
 
     private static final Set<String> LAUNCHED = ConcurrentHashMap.newKeySet();
     private static final Map<Context, ResidentCommand> IDLE = new ConcurrentHashMap<>();
