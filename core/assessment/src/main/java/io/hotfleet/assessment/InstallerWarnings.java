@@ -66,7 +66,8 @@ public final class InstallerWarnings {
             MaintenanceWindow window = own == null ? ringWindow.apply(i) : own.resolve();
             long seconds = assumed.longestSeconds(
                             assumed.cumulativeInstall(), true, cluster == null ? 0 : rolesPerNode(cluster))
-                    + assumed.furtherInstall().longestSeconds();
+                    + assumed.furtherInstall().longestSeconds()
+                    + 60L * policy.stepMinutesFor(machine.facts().roles());
             if (window != null && seconds > window.seconds()) {
                 names.add(machine.name());
                 longest = Math.max(longest, seconds);

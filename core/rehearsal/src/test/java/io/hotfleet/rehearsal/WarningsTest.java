@@ -25,6 +25,17 @@ class WarningsTest {
     }
 
     @Test
+    void workThatFitsNoWindowWithItsStepsIsNamed() {
+        String report = Rehearsal.of("""
+                defaults: {window: {day: saturday, start: "22:00", hours: 2, zone: Europe/Berlin}}
+                servers: [{name: a, roles: [erp]}, b]
+                policy: {steps: [{name: snapshot, roles: [erp], takes: 90m}]}
+                """).to("2025-01").json();
+
+        assertThat(report).contains("so it never starts: a\"");
+    }
+
+    @Test
     void aReleaseThatMachinesDoNotFindIsNamed() {
         String report = Rehearsal.of("""
                 policy: {outOfBand: all}

@@ -4,10 +4,14 @@ import io.hotfleet.domain.Spelling;
 import io.hotfleet.domain.message.InputText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.inventory.FleetInvalid;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -102,6 +106,22 @@ public sealed interface Value {
             throw place().invalid("has " + sequence.items().size() + " items, but the limit is " + itemsMax);
         }
         return sequence.items();
+    }
+
+    /// Reads a list whose items must also agree with those before them.
+    ///
+    /// @param fault what is wrong with an item, given the earlier ones
+    default <T> List<T> checkedList(
+            int itemsMax, String accepted, Function<Value, T> reader, BiFunction<T, List<T>, Optional<String>> fault) {
+        List<T> all = new ArrayList<>();
+        for (Value item : list(itemsMax, accepted)) {
+            T one = reader.apply(item);
+            fault.apply(one, all).ifPresent(problem -> {
+                throw item.place().invalid(problem);
+            });
+            all.add(one);
+        }
+        return all;
     }
 
     default String text(Pattern pattern, String accepted) {

@@ -2,9 +2,7 @@ package io.hotfleet.inventory.fleetfile;
 
 import io.hotfleet.domain.fleet.HealthCheck;
 import io.hotfleet.inventory.document.Value;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,17 +15,11 @@ final class HealthCheckEntries {
     private HealthCheckEntries() {}
 
     static List<HealthCheck> read(Value value) {
-        List<HealthCheck> checks = new ArrayList<>();
-        for (Value item : value.list(
-                HealthCheck.CHECKS_MAX, "a list of checks such as [{name: ldap, role: domain-controller, tcp: 389}]")) {
-            HealthCheck check = check(item.mapping(FIELDS));
-            Optional<String> fault = check.fault(checks);
-            if (fault.isPresent()) {
-                throw item.place().invalid(fault.get());
-            }
-            checks.add(check);
-        }
-        return checks;
+        return value.checkedList(
+                HealthCheck.CHECKS_MAX,
+                "a list of checks such as [{name: ldap, role: domain-controller, tcp: 389}]",
+                item -> check(item.mapping(FIELDS)),
+                HealthCheck::fault);
     }
 
     private static HealthCheck check(Value.Mapping entry) {

@@ -3,9 +3,7 @@ package io.hotfleet.inventory.fleetfile;
 import io.hotfleet.domain.fleet.SettingType;
 import io.hotfleet.domain.fleet.UpdateStep;
 import io.hotfleet.inventory.document.Value;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,16 +18,11 @@ final class StepEntries {
     private StepEntries() {}
 
     static List<UpdateStep> read(Value value) {
-        List<UpdateStep> steps = new ArrayList<>();
-        for (Value item : value.list(UpdateStep.STEPS_MAX, "a list of steps such as [{name: snapshot, keep: 2d}]")) {
-            UpdateStep step = step(item.mapping(FIELDS));
-            Optional<String> fault = step.fault(steps);
-            if (fault.isPresent()) {
-                throw item.place().invalid(fault.get());
-            }
-            steps.add(step);
-        }
-        return steps;
+        return value.checkedList(
+                UpdateStep.STEPS_MAX,
+                "a list of steps such as [{name: snapshot, keep: 2d}]",
+                item -> step(item.mapping(FIELDS)),
+                UpdateStep::fault);
     }
 
     private static UpdateStep step(Value.Mapping entry) {

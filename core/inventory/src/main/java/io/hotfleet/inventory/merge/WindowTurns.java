@@ -21,6 +21,7 @@ final class WindowTurns {
     private static final int SECONDS_A_MINUTE = 60;
 
     private final List<Machine> machines;
+    private final Policy policy;
     private final IntUnaryOperator rings;
     private final List<MaintenanceWindow> ofRings;
     private final long usualSeconds;
@@ -28,12 +29,17 @@ final class WindowTurns {
     private final long lastSeconds;
 
     private final IdentityHashMap<Window, MaintenanceWindow> resolved = new IdentityHashMap<>();
-    /// By the windows of a group's members. Thousands of groups share a few.
-    private final Map<List<MaintenanceWindow>, Boolean> fitting = new HashMap<>();
+    /// Thousands of groups share a few.
+    private final Map<Turns, Boolean> fitting = new HashMap<>();
+
+    /// @param windows of a group's members
+    /// @param stepSeconds the usual time of the steps before each turn
+    private record Turns(List<MaintenanceWindow> windows, long stepSeconds) {}
 
     /// @param rings by the position of a machine
     WindowTurns(List<Machine> machines, Policy policy, IntUnaryOperator rings, Assumptions assumed) {
         this.machines = machines;
+        this.policy = policy;
         this.rings = rings;
         this.ofRings = policy.windowsOfRings();
         long usual =
@@ -55,8 +61,12 @@ final class WindowTurns {
             return proposal;
         }
         List<MaintenanceWindow> windows = new ArrayList<>();
+        long stepMinutes = 0;
         for (GroupCandidates.Server server : candidate.servers()) {
-            Window own = machines.get(server.position()).window();
+            Machine machine = machines.get(server.position());
+            stepMinutes =
+                    Math.max(stepMinutes, policy.stepMinutesFor(machine.facts().roles()));
+            Window own = machine.window();
             MaintenanceWindow window = own == null
                     ? ofRings.get(rings.applyAsInt(server.position()))
                     : resolved.computeIfAbsent(own, Window::resolve);
@@ -64,13 +74,16 @@ final class WindowTurns {
                 windows.add(window);
             }
         }
-        return fitting.computeIfAbsent(windows, this::fit) ? proposal.preselecting() : proposal.costingAWindow();
+        return fitting.computeIfAbsent(new Turns(windows, stepMinutes * SECONDS_A_MINUTE), this::fit)
+                ? proposal.preselecting()
+                : proposal.costingAWindow();
     }
 
-    private boolean fit(List<MaintenanceWindow> windows) {
-        return windows.stream().allMatch(window -> {
-            int turns = Collections.frequency(windows, window);
-            return turns == 1 || (turns - 1) * usualSeconds + lastSeconds <= window.seconds();
+    private boolean fit(Turns group) {
+        return group.windows().stream().allMatch(window -> {
+            int turns = Collections.frequency(group.windows(), window);
+            return turns == 1
+                    || turns * group.stepSeconds() + (turns - 1) * usualSeconds + lastSeconds <= window.seconds();
         });
     }
 }

@@ -145,8 +145,7 @@ public final class UnitDecider {
                 : Optional.empty();
         wait = wait.or(
                 () -> new HostTurns(rules, order, this::readyToRestart, this::fitsRestart).turn(unit, command, minute));
-        wait = wait.or(
-                () -> needTurns(command).turn(unit, unit.unit().member(command.machine()), command.restart(), minute));
+        wait = wait.or(() -> needTurns().turn(unit, unit.unit().member(command.machine()), command.restart(), minute));
         return wait.isPresent() ? wait.get() : decision;
     }
 
@@ -213,11 +212,8 @@ public final class UnitDecider {
         return work != null && work.step().equals(RequestStep.of(open)) ? work : null;
     }
 
-    private NeedTurns needTurns(Command command) {
-        return new NeedTurns(
-                rules,
-                this::readyApartFromNeeds,
-                (unit, member, later) -> fits(unit, member, command.restart(), later));
+    private NeedTurns needTurns() {
+        return new NeedTurns(rules, this::readyApartFromNeeds, this::fits);
     }
 
     /// Nobody yields to a machine that lets another tier go first, because that one may be yielding too.
@@ -227,9 +223,7 @@ public final class UnitDecider {
             return Optional.empty();
         }
         Member member = unit.unit().member(act.command().machine());
-        return needTurns(act.command()).forEarlier(unit, member, true, minute).isEmpty()
-                ? Optional.of(member)
-                : Optional.empty();
+        return needTurns().forEarlier(unit, member, true, minute).isEmpty() ? Optional.of(member) : Optional.empty();
     }
 
     private Optional<Command> readyApartFromNeeds(UnitSnapshot unit, long minute) {

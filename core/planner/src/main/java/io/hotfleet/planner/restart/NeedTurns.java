@@ -23,14 +23,28 @@ import org.jspecify.annotations.Nullable;
 ///
 /// If both could begin, the earlier ring goes first, because others may be waiting for its pilots. Within a ring the
 /// lower tier does, so that the other one's own restart reconnects it. A server does not give its window away for that
-/// while the first one waits for somebody else.
+/// while the first one waits for somebody else. Steps can keep a needed server at work for hours, so one that has steps
+/// lets a server go first whose window would end meanwhile.
 @NullMarked
-public record NeedTurns(RestartRules rules, Readiness ready, HostTurns.Timing timing) {
+public record NeedTurns(RestartRules rules, Readiness ready, Timing timing) {
 
     @FunctionalInterface
     public interface Readiness {
         /// The command that a unit would get at a minute if it did not have to take turns.
         Optional<Command> of(UnitSnapshot unit, long minute);
+    }
+
+    @FunctionalInterface
+    public interface Timing {
+        /// Like [HostTurns.Timing], for work with or without a restart.
+        boolean fits(UnitSnapshot unit, Member member, boolean restart, long minute);
+    }
+
+    /// A machine that could begin its work now.
+    private record Candidate(UnitSnapshot unit, Member member, boolean restart) {
+        Candidate(UnitSnapshot unit, Command command) {
+            this(unit, unit.unit().member(command.machine()), command.restart());
+        }
     }
 
     /// Nothing wakes a server if the one that it lets go first stops being ready because of a third.
@@ -108,6 +122,7 @@ public record NeedTurns(RestartRules rules, Readiness ready, HostTurns.Timing ti
     public Optional<Hold> forEarlier(UnitSnapshot own, Member member, boolean restart, long minute) {
         Needs needs = rules.related().dependencies().needs();
         int ring = own.unit().ring();
+        Candidate self = new Candidate(own, member, restart);
         for (Place other : needs.interrupters(member.number())) {
             UnitSnapshot unit = rules.related().units().unit(other.unit());
             boolean isLower = needs.tier(other.machine()) < needs.tier(member.number());
@@ -115,18 +130,22 @@ public record NeedTurns(RestartRules rules, Readiness ready, HostTurns.Timing ti
             Optional<Hold> wait = isEarlier
                     ? readyCommand(unit, other, own, minute)
                             .filter(Command::restart)
-                            .flatMap(command -> yieldTo(unit, command, own, member, minute))
+                            .flatMap(command -> yieldTo(unit, command, self, minute))
                     : Optional.empty();
             if (wait.isPresent()) {
                 return wait;
             }
         }
-        for (Needs.Interrupted other :
-                restart && ring > 0 ? needs.interruptedBy(member.number()) : List.<Needs.Interrupted>of()) {
+        boolean hasSteps = rules.fleet().policy().stepMinutesFor(member.roles()) > 0;
+        boolean mayYield = restart && (ring > 0 || hasSteps);
+        for (Needs.Interrupted other : mayYield ? needs.interruptedBy(member.number()) : List.<Needs.Interrupted>of()) {
             UnitSnapshot unit = rules.related().units().unit(other.server().unit());
-            Optional<Hold> wait = unit.unit().ring() < ring
+            boolean isEarlier = unit.unit().ring() < ring;
+            Optional<Hold> wait = isEarlier || hasSteps
                     ? readyCommand(unit, other.server(), own, minute)
-                            .flatMap(command -> yieldTo(unit, command, own, member, minute))
+                            .filter(command ->
+                                    isEarlier || review(new Candidate(unit, command), member, minute) == minute)
+                            .flatMap(command -> yieldTo(unit, command, self, minute))
                     : Optional.empty();
             if (wait.isPresent()) {
                 return wait;
@@ -145,22 +164,23 @@ public record NeedTurns(RestartRules rules, Readiness ready, HostTurns.Timing ti
                 : Optional.empty();
     }
 
-    private Optional<Hold> yieldTo(UnitSnapshot first, Command command, UnitSnapshot own, Member member, long minute) {
+    private Optional<Hold> yieldTo(UnitSnapshot first, Command command, Candidate own, long minute) {
+        Member earlier = first.unit().member(command.machine());
         long until = first.state().next() <= minute && !isBusyElsewhere(first, command, minute)
                 ? minute + 1
-                : review(own, member, minute);
-        Message reason = InterruptionText.GOES_FIRST_IN_APPLICATION.of(
-                first.unit().member(command.machine()).name());
+                : review(own, earlier, minute);
+        Message reason = InterruptionText.GOES_FIRST_IN_APPLICATION.of(earlier.name());
         return until > minute ? Optional.of(new Hold(until, WaitCode.RELATED_MACHINE, reason)) : Optional.empty();
     }
 
     /// Until when a server can wait without losing its window; this minute if it cannot.
-    private long review(UnitSnapshot own, Member member, long minute) {
+    private long review(Candidate own, Member first, long minute) {
         Assumptions assumed = rules.fleet().assumptions();
-        long restart = Minutes.notBefore(assumed.longestSeconds(assumed.cumulativeInstall(), true, 0));
+        long restart = rules.fleet().policy().stepMinutesFor(first.roles())
+                + Minutes.notBefore(assumed.longestSeconds(assumed.cumulativeInstall(), true, 0));
         // On a fixed grid, so that deciding the unit again does not postpone its review.
         long review = (minute / REVIEW_MINUTES + 1) * REVIEW_MINUTES;
-        return timing.fits(own, member, review + restart) ? review : minute;
+        return timing.fits(own.unit(), own.member(), own.restart(), review + restart) ? review : minute;
     }
 
     private boolean isBusyElsewhere(UnitSnapshot unit, Command command, long minute) {

@@ -134,8 +134,12 @@ final class Warnings {
         int roles = unit.members().size() == 1
                 ? 0
                 : unit.members().stream().mapToInt(Member::clusteredRoles).max().orElse(0);
+        long stepMinutes = unit.members().stream()
+                .mapToInt(member -> plan.definition().policy().stepMinutesFor(member.roles()))
+                .max()
+                .orElse(0);
         return unit.window() != null
-                && assumed.longestSeconds(assumed.cumulativeInstall(), true, roles)
+                && 60 * stepMinutes + assumed.longestSeconds(assumed.cumulativeInstall(), true, roles)
                         > unit.window().seconds();
     }
 
