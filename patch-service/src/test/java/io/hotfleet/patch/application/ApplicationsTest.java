@@ -137,6 +137,9 @@ class ApplicationsTest extends LiveTest {
                             .hasMinutes(8);
                     assertThat(outage.get("causes")).map(JsonNode::asText).containsExactly("db");
                     assertThat(outage.get("interrupted")).map(JsonNode::asText).containsExactly("app", "web");
+                    assertThat(outage.has("confirmed"))
+                            .as("without a restart or script")
+                            .isFalse();
                 });
     }
 

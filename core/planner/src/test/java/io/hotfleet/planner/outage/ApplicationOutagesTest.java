@@ -67,6 +67,39 @@ class ApplicationOutagesTest {
     }
 
     @Test
+    void anObservedOutageHasEndedForCertainOnlyOnceEveryTierHasRestartedOrReconnected() {
+        history.addDowntime("db", 10, 18);
+        assertThat(confirmedEnds()).containsExactly("18 unknown");
+
+        history.addReconnection("app-2", 20);
+        assertThat(confirmedEnds()).containsExactly("18 unknown");
+
+        history.addDowntime("web", 50, 58);
+        history.addDowntime("db", 100, 108);
+        assertThat(confirmedEnds()).containsExactly("18 58", "58 58", "108 unknown");
+    }
+
+    @Test
+    void anObservedOutageThatGoesOnHasNoEnd() {
+        history.addDowntime("web", END - 8, END);
+        assertThat(confirmedEnds()).containsExactly("2000 2000");
+
+        history.addDowntime("web", END, END + 8);
+        assertThat(confirmedEnds()).containsExactly("2000 unknown");
+    }
+
+    /// The earliest and the latest end of each outage.
+    private List<String> confirmedEnds() {
+        ObservedOutages observed = new ObservedOutages(SHOP, history, 0, END);
+        return observed.atLeast().stream()
+                .map(outage -> Minutes.of(outage.to()) + " "
+                        + observed.confirmedEnd(outage)
+                                .map(end -> Long.toString(Minutes.of(end)))
+                                .orElse("unknown"))
+                .toList();
+    }
+
+    @Test
     void aServerThatStartsBeforeItsNeedHasNotReconnected() {
         history.addDowntime("db", 10, 30);
         history.addDowntime("app-1", 12, 20);

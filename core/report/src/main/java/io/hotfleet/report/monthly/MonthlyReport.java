@@ -1,7 +1,6 @@
 package io.hotfleet.report.monthly;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.ServerState;
 import io.hotfleet.domain.fleet.ServerStatus;
@@ -43,7 +42,7 @@ public record MonthlyReport(
         @Nullable Integer restartsSaved,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> leftOut,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MonthlyStep> steps,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ApplicationOutage> outages) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MonthlyOutage> outages) {
     public MonthlyReport {
         leftOut = Objects.requireNonNullElse(leftOut, List.of());
         steps = Objects.requireNonNullElse(steps, List.of());
@@ -65,6 +64,20 @@ public record MonthlyReport(
             String note,
             boolean owed,
             @Nullable Instant undone) {}
+
+    /// An outage of an application.
+    ///
+    /// @param to when all that the application needs served again; it may have been down for longer
+    /// @param confirmed by when it served again for certain, because its interrupted servers had restarted or
+    ///     reconnected; null if that is unknown
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record MonthlyOutage(
+            String application,
+            Instant from,
+            Instant to,
+            @Nullable Instant confirmed,
+            List<String> causes,
+            List<String> interrupted) {}
 
     /// A month for which there is a report.
     ///

@@ -2,7 +2,6 @@ package io.hotfleet.report.monthly;
 
 import static io.hotfleet.report.wording.Language.tr;
 
-import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.ServerState;
@@ -18,6 +17,7 @@ import io.hotfleet.domain.message.StatusText;
 import io.hotfleet.report.monthly.MonthlyDocument.Names;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyCve;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMachine;
+import io.hotfleet.report.monthly.MonthlyReport.MonthlyOutage;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecord;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecordKind;
 import io.hotfleet.report.section.ApplicationOutageTable;
@@ -25,6 +25,7 @@ import io.hotfleet.report.section.Section;
 import io.hotfleet.report.section.Section.Column;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Words;
+import java.time.Duration;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -163,15 +164,17 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                 List.of(
                         Column.text(Language.text(ApplicationOutageText.APP_OUTAGES_APPLICATION.of())),
                         Column.wrapped(tr("Began")),
-                        Column.number(tr("Minutes")),
+                        Column.number(tr("Minutes, at least")),
+                        Column.wrapped(tr("Ended by")),
                         Column.wrapped(Language.text(ApplicationOutageText.APP_OUTAGES_CAUSES.of())),
                         Column.wrapped(Language.text(ApplicationOutageText.APP_OUTAGES_INTERRUPTED.of()))),
                 report.outages().stream()
-                        .sorted(Comparator.comparing(ApplicationOutage::application, String.CASE_INSENSITIVE_ORDER))
+                        .sorted(Comparator.comparing(MonthlyOutage::application, String.CASE_INSENSITIVE_ORDER))
                         .map(one -> row(
                                 one.application(),
                                 one.from(),
-                                one.minutes(),
+                                Duration.between(one.from(), one.to()).toMinutes(),
+                                orUnknown(one.confirmed()),
                                 firstNames(one.causes()),
                                 firstNames(one.interrupted())))
                         .toList());

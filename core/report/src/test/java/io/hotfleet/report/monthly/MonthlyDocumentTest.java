@@ -2,7 +2,6 @@ package io.hotfleet.report.monthly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.domain.application.ApplicationOutage;
 import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.Message;
@@ -126,10 +125,11 @@ class MonthlyDocumentTest {
             1,
             List.of(),
             List.of(),
-            List.of(new ApplicationOutage("erp", FROM, FROM.plusSeconds(480), List.of("db-7"), List.of("erp-7"))));
+            List.of(new MonthlyReport.MonthlyOutage(
+                    "erp", FROM, FROM.plusSeconds(480), null, List.of("db-7"), List.of("erp-7"))));
 
     @Test
-    void pageListsTheStepsOfItsServersWithTheirNotesAsText() {
+    void pageAndCsvListTheStepsOfItsServersWithTheirNotesAsText() {
         String server = REPORT.machines().getFirst().name();
         MonthlyReport report = new MonthlyReport(
                 "contoso",
@@ -160,6 +160,18 @@ class MonthlyDocumentTest {
                 .containsSubsequence(
                         "Schritte", "snapshot", "erledigt", "&lt;b&gt;vm-7", "noch nicht", "downtime", "keine Antwort");
         assertThat(text(Format.HTML, Language.DE)).doesNotContain("Aufgeräumt");
+        assertThat(new String(
+                                MonthlyDocument.of(report, Language.DE, ZoneOffset.UTC, 10)
+                                        .render(Format.CSV),
+                                StandardCharsets.UTF_8)
+                        .lines())
+                .satisfiesExactly(
+                        header -> assertThat(header).endsWith(",steps"),
+                        first -> assertThat(first)
+                                .endsWith(
+                                        ",\"snapshot for KB5131077 done at %s, clean-up owed: <b>vm-7; downtime unanswered at %s\""
+                                                .formatted(AT, AT)),
+                        second -> assertThat(second).endsWith(","));
     }
 
     @Test
@@ -214,7 +226,7 @@ class MonthlyDocumentTest {
     void csvRepeatsTheApprovalAndTheExceptionsInEachRow() {
         assertThat(text(Format.CSV, Language.DE).lines())
                 .hasSize(3)
-                .allMatch(line -> line.split(",", -1).length == 34)
+                .allMatch(line -> line.split(",", -1).length == 35)
                 .last()
                 .asString()
                 .contains("change-board,'=CHG1001,,Hold: close (sql) by dba from %s until %s: <script>year-end"
@@ -223,7 +235,7 @@ class MonthlyDocumentTest {
 
     @Test
     void everyReaderGetsTheOutagesOfApplications() throws IOException {
-        assertThat(text(Format.TEXT, Language.EN)).containsPattern("erp .* 8 +db-7 +erp-7");
+        assertThat(text(Format.TEXT, Language.EN)).containsPattern("erp .* 8 +unknown +db-7 +erp-7");
         assertThat(text(Format.HTML, Language.DE)).contains("Minuten", "db-7");
         assertThat(MonthlyDocument.view(REPORT, List.of(), Language.EN, ZoneOffset.UTC)
                         .parts())

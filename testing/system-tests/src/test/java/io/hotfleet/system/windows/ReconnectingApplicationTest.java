@@ -156,6 +156,7 @@ class ReconnectingApplicationTest {
 
         OwnStack.await(() -> !problems().isEmpty());
         assertThat(problems().toString()).contains("billing", DB, APP, "still fail after the reconnect script: login");
+        assertThat(reportedOutages()).singleElement().matches(outage -> !outage.has("confirmed"));
         assertThat(application.works()).isFalse();
     }
 
@@ -243,6 +244,14 @@ class ReconnectingApplicationTest {
         assertThat(application.works()).isTrue();
         assertThat(application.restarts()).isEqualTo(restartsOfTheApplication);
         assertThat(problems()).isEmpty();
+        assertThat(reportedOutages()).singleElement().matches(outage -> outage.has("confirmed"));
+    }
+
+    private JsonNode reportedOutages() {
+        String month = fleet.patch("GET", "/monthly-reports", null)
+                .at("/items/0/month")
+                .asText();
+        return fleet.patch("GET", "/monthly-reports/" + month, null).path("outages");
     }
 
     private void awaitEndOfMonth() throws IOException {
