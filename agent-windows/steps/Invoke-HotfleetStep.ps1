@@ -25,7 +25,7 @@
 .PARAMETER TimeoutSeconds
     The time after which a handler is stopped and counts as failed.
 .PARAMETER PollSeconds
-    The pause between two requests for items.
+    The pause between two requests for items. While handlers are running, answers are collected for five seconds at most.
 .PARAMETER UntilIdle
     Ends as soon as no item is due, and fails if Hotfleet does not respond.
 .EXAMPLE
@@ -55,6 +55,6 @@ $runner = @{
     Service = Connect-Step $Url $Fleet $Step @{ Token = $Token; Issuer = $Issuer }
 }
 try { Invoke-StepLoop $runner } finally {
-    foreach ($job in $runner.Jobs.Values) { Stop-StepJob $job }
+    foreach ($job in $runner.Jobs.PSBase.Values) { Stop-StepJob $job }
     $runner.Service.Http.Dispose()
 }

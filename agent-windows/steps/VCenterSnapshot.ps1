@@ -8,7 +8,8 @@
     Exchange servers, because returning one of them to a snapshot can damage its partners.
 
     It recognises its own snapshot by the name and the description, which contain the item's ID, so it can be ended and
-    repeated at any moment. It deletes no other snapshot, and never reverts one.
+    repeated at any moment. It deletes no other snapshot, and never reverts one. After a restore of Hotfleet's database,
+    it deletes the earlier snapshots of this fleet and step, which Hotfleet may no longer know.
 .PARAMETER Server
     The address of vCenter, such as https://vcenter.contoso.example.
 .PARAMETER Credential
@@ -34,8 +35,12 @@ $ErrorActionPreference = 'Stop'
 foreach ($part in 'Http', 'VSphere') { . (Join-Path $PSScriptRoot "lib/$part.ps1") }
 
 $Deadline = [DateTimeOffset]::UtcNow.AddSeconds($WaitSeconds)
-$Marker = "Hotfleet: fleet $($Item.fleet), step $($Item.step), item $($Item.id)."
-$Label = @{ Name = "hotfleet-$($Item.id)"; Description = "$Marker Hotfleet deletes this snapshot. To keep it, rename it." }
+
+function Get-Marker([string] $Id) {
+    "Hotfleet: fleet $($Item.fleet), step $($Item.step), item $Id."
+}
+
+$Label = @{ Name = "hotfleet-$($Item.id)"; Description = "$(Get-Marker $Item.id) Hotfleet deletes this snapshot. To keep it, rename it." }
 
 function Get-SkippedKind {
     if ($Item.roles -contains 'domain-controller') { return 'a domain controller' }
@@ -50,8 +55,17 @@ function Get-BiosUuid([string] $HardwareId) {
     $uuid, ($uuid -replace '^(..)(..)(..)(..)-(..)(..)-(..)(..)', '$4$3$2$1-$6$5-$8$7') | Sort-Object -Unique
 }
 
+# After a restore of Hotfleet's database, an item stands for all earlier ones. The second part of an ID is its minute.
+function Test-OwnId([string] $Id) {
+    if ($Item.restored) { [long] $Id.Split('-')[1] -lt [long] $Item.id.Split('-')[1] } else { $Id -eq $Item.id }
+}
+
 function Get-OwnSnapshot([hashtable] $Session, [hashtable] $Machine) {
-    Get-VimSnapshot $Session $Machine | Where-Object { $_.Name -ceq $Label.Name -and $_.Description.Contains($Marker) }
+    foreach ($snapshot in Get-VimSnapshot $Session $Machine) {
+        if ($snapshot.Name -cnotmatch '^hotfleet-([0-9]{1,18}-[0-9]{1,10})\z') { continue }
+        $id = $Matches[1]
+        if ((Test-OwnId $id) -and $snapshot.Description.Contains((Get-Marker $id))) { $snapshot }
+    }
 }
 
 # The task of a handler that was ended continues in vCenter, and its snapshot is listed only when it is complete.
@@ -84,15 +98,16 @@ function Remove-Snapshot([hashtable] $Session, [hashtable[]] $Machines) {
     if (-not $Machines -and $Item.before.result -eq 'done') {
         throw "No VM in vCenter has the hardware ID $($Item.hardwareId) any more. Make sure that the snapshot $($Label.Name) is gone, and skip the step."
     }
-    $note = "There is no snapshot $($Label.Name)."
+    $notes = @()
     foreach ($machine in $Machines) {
         if (-not (Wait-Idle $Session $machine)) { return New-BusyAnswer $machine }
         foreach ($snapshot in Get-OwnSnapshot $Session $machine) {
             if (-not (Wait-Task $Session (Start-VimSnapshotRemoval $Session $snapshot))) { return New-BusyAnswer $machine }
-            $note = "Deleted the snapshot $($Label.Name) of the VM $($machine.Name)."
+            $notes += "Deleted the snapshot $($snapshot.Name) of the VM $($machine.Name)."
         }
     }
-    @{ Result = 'done'; Note = $note }
+    if (-not $notes) { $notes = if ($Item.restored) { 'No snapshot is left from before the restore.' } else { "There is no snapshot $($Label.Name)." } }
+    @{ Result = 'done'; Note = "$notes" }
 }
 
 $skippedKind = Get-SkippedKind

@@ -1,6 +1,7 @@
 # The two calls of a step to patch-service. Both are idempotent. A TimeoutException means that a retry may succeed.
 
 $NoteCharactersMax = 500
+$RequestItemsMax = 100
 
 function Connect-Step([uri] $Url, [string] $Fleet, [string] $Step, [hashtable] $Access) {
     $http = New-HttpClient $Url $Access.Issuer
@@ -11,8 +12,8 @@ function Connect-Step([uri] $Url, [string] $Fleet, [string] $Step, [hashtable] $
     @{ Http = $http; Url = "$($Url.AbsoluteUri.TrimEnd('/'))/api/v1/fleets/$Fleet/steps/$Step" }
 }
 
-function Assert-StepResponse([hashtable] $Response, [int[]] $Accepted) {
-    if ($Response.Status -in $Accepted) { return }
+function Assert-StepResponse([hashtable] $Response) {
+    if ($Response.Status -eq 200) { return }
     try { $detail = (ConvertFrom-Json $Response.Text).detail } catch { $detail = $null }
     $problem = "$($Response.Problem) $detail".Trim()
     if ($Response.Status -in 0, 408, 429 -or $Response.Status -ge 500) { throw [TimeoutException] $problem }
@@ -21,7 +22,7 @@ function Assert-StepResponse([hashtable] $Response, [int[]] $Accepted) {
 
 function Request-StepItem([hashtable] $Service, [int] $Limit) {
     $response = Send-HttpRequest $Service.Http @{ Method = 'POST'; Url = "$($Service.Url)/fetch?limit=$Limit" }
-    Assert-StepResponse $response 200
+    Assert-StepResponse $response
     (ConvertFrom-Json $response.Text).items
 }
 
@@ -31,13 +32,12 @@ function Limit-Note([string] $Text) {
     $note.Substring(0, [Math]::Min($note.Length, $NoteCharactersMax)) -replace '[\uD800-\uDBFF]\z'
 }
 
-# With 404 or 409, Hotfleet no longer expects the answer, for example because its database was restored.
-function Send-StepAnswer([hashtable] $Service, [pscustomobject] $Item, [hashtable] $Answer) {
-    $body = @{ result = $Answer.Result }
-    if ($Answer.Note) { $body.note = $Answer.Note }
+# Hotfleet refuses only an answer that it no longer expects, for example because its database was restored, and stores the others.
+function Send-StepAnswer([hashtable] $Service, [hashtable[]] $Jobs) {
+    $answers = @($Jobs | ForEach-Object { @{ id = $_.Item.id; phase = $_.Item.phase; result = $_.Answer.Result; note = $_.Answer.Note } })
     $call = @{
-        Method = 'PUT'; Url = "$($Service.Url)/items/$([uri]::EscapeDataString($Item.id))/$([uri]::EscapeDataString($Item.phase))"
-        Body = ConvertTo-Json -InputObject $body -Compress; MediaType = 'application/json'
+        Method = 'POST'; Url = "$($Service.Url)/answers"
+        Body = ConvertTo-Json -InputObject @{ items = $answers } -Depth 3 -Compress; MediaType = 'application/json'
     }
-    Assert-StepResponse (Send-HttpRequest $Service.Http $call) 204, 404, 409
+    Assert-StepResponse (Send-HttpRequest $Service.Http $call)
 }

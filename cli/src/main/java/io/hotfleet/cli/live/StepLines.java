@@ -34,6 +34,9 @@ final class StepLines {
         if (answer == null) {
             return "";
         }
+        if (answer.result().equals("lost")) {
+            return "unknown after a restore";
+        }
         return answer.note().isEmpty() ? answer.result() : answer.result() + ": " + answer.note();
     }
 }

@@ -49,7 +49,7 @@ public record MachineStep(
         return state == StepState.OWED;
     }
 
-    /// @param result `done`, `failed`, `not-yet`, `unanswered` or `skipped`
+    /// @param result `done`, `failed`, `not-yet`, `unanswered`, `skipped`, or `lost` after a restore
     /// @param note of a skip, who asked for it
     @Schema(name = "MachineStepAnswer")
     public record Answer(String result, String note, Instant at) {

@@ -5,6 +5,7 @@ import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.vertx.sqlclient.Row;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -20,6 +21,9 @@ public final class LiveFleetTables {
     private static final String CURRENT = """
             select fleet, real_ms, fleet_ms, factor, heartbeat_seconds, reboot_timeout_seconds, f.version,
               (select version from catalogue_version)
+            from fleet f join live_fleet using (fleet) where f.id = $1""";
+    private static final String TIME = """
+            select fleet, real_ms, fleet_ms, factor, heartbeat_seconds, reboot_timeout_seconds, f.clock
             from fleet f join live_fleet using (fleet) where f.id = $1""";
     private static final String PACE =
             "update live_fleet set real_ms = $2, fleet_ms = $3, factor = $4 where fleet = $1";
@@ -51,6 +55,16 @@ public final class LiveFleetTables {
     static Supplier<List<Versioned>> current(Transaction transaction, FleetId id) {
         return transaction.ask(
                 CURRENT, row -> new Versioned(fleet(row), row.getInteger(6), row.getLong(7)), id.value());
+    }
+
+    /// A live fleet's number, and the minute of its clock.
+    public record Moment(int fleet, long minute) {}
+
+    /// The result refuses a fleet that is not there.
+    static Supplier<Moment> moment(Transaction transaction, FleetId id, Instant real) {
+        Supplier<List<Moment>> found = transaction.ask(
+                TIME, row -> new Moment(row.getInteger(0), fleet(row).minute(real, row.getInteger(6))), id.value());
+        return () -> found.get().stream().findFirst().orElseThrow(() -> new FleetNotFound(id));
     }
 
     /// From the first six columns.

@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -62,6 +63,16 @@ public record LiveFleets(Database database, Fleets fleets, Clock clock) {
     public <T> T beside(FleetId id, Function<LiveTransaction, T> work) {
         return fleets.inTurnToKeep(
                 id, () -> database.byKeys(transaction -> work.apply(open(transaction, Fleets.KEEP, id))));
+    }
+
+    /// The same for frequent work that changes only rows which it has locked, and needs only the fleet's time.
+    /// Its first statement shares the round trip that reads the time.
+    public <T> T onRows(FleetId id, BiFunction<Transaction, Supplier<LiveFleetTables.Moment>, T> work) {
+        return fleets.inTurnToKeep(
+                id,
+                () -> database.byKeys(transaction -> work.apply(
+                        transaction,
+                        LiveFleetTables.moment(transaction, id, clock.instant().truncatedTo(ChronoUnit.MILLIS)))));
     }
 
     /// As of one moment.

@@ -24,14 +24,15 @@ record StepItem(
         List<String> roles,
         @Nullable String cluster,
         @Nullable String application,
-        String action,
+        @Nullable String action,
         @Nullable String kb,
         boolean restart,
         List<String> guests,
         List<String> interrupts,
         List<String> applications,
         @Nullable Instant deadline,
-        @Nullable StepItemAnswer before) {
+        @Nullable StepItemAnswer before,
+        boolean restored) {
 
     record StepItemAnswer(String result, String note) {}
 
@@ -48,7 +49,7 @@ record StepItem(
                 subject.roles(),
                 subject.cluster(),
                 subject.application(),
-                action(offer.action()),
+                item.run().isLost() ? null : action(offer.action()),
                 offer.kb(),
                 offer.restart(),
                 subject.guests(),
@@ -57,7 +58,8 @@ record StepItem(
                 item.phase() == StepItems.Phase.BEFORE ? Minutes.instant(offer.deadline()) : null,
                 before != null && before.result().isOfScript()
                         ? new StepItemAnswer(PolicySetting.word(before.result()), before.note())
-                        : null);
+                        : null,
+                item.run().isLost());
     }
 
     private static String action(Command.Action action) {

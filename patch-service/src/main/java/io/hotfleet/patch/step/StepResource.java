@@ -1,8 +1,13 @@
 package io.hotfleet.patch.step;
 
+import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.Refusals;
+import io.hotfleet.patch.planner.store.StepRunTables;
 import io.hotfleet.planner.machine.StepAnswer;
+import io.hotfleet.planner.machine.StepRun;
+import io.hotfleet.planner.rollout.ActionRefused;
+import io.hotfleet.planner.step.StepAnswers;
 import io.hotfleet.planner.step.StepItems;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
@@ -26,6 +31,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -66,8 +72,8 @@ class StepResource {
             @Size(max = StepAnswer.NOTE_CHARACTERS_MAX) @Nullable
             String note) {
 
-        StepItems.Answer answer() {
-            return new StepItems.Answer(
+        StepAnswers.Answer answer() {
+            return new StepAnswers.Answer(
                     id,
                     StepItems.Phase.valueOf(phase.toUpperCase(Locale.ROOT)),
                     StepAnswer.Result.valueOf(result.toUpperCase(Locale.ROOT).replace('-', '_')),
@@ -114,8 +120,8 @@ class StepResource {
             @PathParam("phase") @Pattern(regexp = PHASE) String phase,
             @NotNull StepAnswerBody body) {
         requireStep(step);
-        List<StepItems.Answer> answers = List.of(new StepItemBody(id, phase, body.result(), body.note()).answer());
-        fleets.beside(fleet, in -> new StepItems(in, step).answer(answers)).forEach((answer, refusal) -> {
+        List<StepAnswers.Answer> answers = List.of(new StepItemBody(id, phase, body.result(), body.note()).answer());
+        store(fleet, step, answers).forEach((answer, refusal) -> {
             throw new ProblemException(Refusals.type(refusal), String.valueOf(refusal.getMessage()));
         });
     }
@@ -130,14 +136,24 @@ class StepResource {
     public RefusedAnswers answerAll(
             @PathParam("fleet") FleetId fleet, @PathParam("step") String step, @NotNull StepAnswersBody body) {
         requireStep(step);
-        List<StepItems.Answer> answers =
+        List<StepAnswers.Answer> answers =
                 body.items().stream().map(StepItemBody::answer).toList();
-        return new RefusedAnswers(
-                fleets.beside(fleet, in -> new StepItems(in, step).answer(answers)).entrySet().stream()
-                        .map(refused -> new RefusedAnswer(
-                                refused.getKey().id(),
-                                String.valueOf(refused.getValue().getMessage())))
-                        .toList());
+        return new RefusedAnswers(store(fleet, step, answers).entrySet().stream()
+                .map(refused -> new RefusedAnswer(
+                        refused.getKey().id(), String.valueOf(refused.getValue().getMessage())))
+                .toList());
+    }
+
+    /// Returns those that are refused.
+    private Map<StepAnswers.Answer, ActionRefused> store(FleetId fleet, String step, List<StepAnswers.Answer> all) {
+        StepAnswers answers = new StepAnswers(fleet.value(), step, all);
+        return fleets.onRows(fleet, (transaction, moment) -> {
+            List<StepRun> locked = StepRunTables.lock(transaction, fleet, step, answers.commands());
+            LiveFleetTables.Moment now = moment.get();
+            StepAnswers.Applied applied = answers.applyTo(locked, now.minute());
+            new StepRunTables(transaction, now.fleet()).save(applied.changed());
+            return applied.refused();
+        });
     }
 
     private void requireStep(String step) {

@@ -23,7 +23,8 @@ record RestStepRoutes(LiveFleetDriver driver) implements StepRoutes {
                         Phase.valueOf(item.path("phase").asText().toUpperCase(Locale.ROOT)),
                         item.path("machine").asText(),
                         item.path("action").asText().equals("remove"),
-                        item.at("/before/note").textValue()))
+                        item.at("/before/note").textValue(),
+                        item.path("restored").asBoolean()))
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.HoldStore;
+import io.hotfleet.planner.step.LostSteps;
 import io.hotfleet.planner.topology.FleetModel;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,6 +109,7 @@ public final class Holds {
     /// @param trustBackup whether to accept the backup's state for the machines that are missing after a [Restore]
     public void resume(boolean trustBackup) {
         if ((trustBackup && store.restore().trustAll()) || store.pause().isPresent()) {
+            new LostSteps(in).owe();
             store.savePause(null);
             wake();
         }

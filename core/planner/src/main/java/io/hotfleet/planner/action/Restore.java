@@ -16,6 +16,7 @@ import org.jspecify.annotations.NullMarked;
 ///    if the same backup was restored before, and so above every agent's cursor.
 /// 4. A unit with a missing machine is held, even if somebody resumes the fleet.
 /// 5. Only a person ends the pause, because the backup lacks the blocks, holds and freezes that were added after it.
+/// 6. The steps that the backup may lack are owed from then on ([io.hotfleet.planner.step.LostSteps]).
 @NullMarked
 public record Restore(HoldStore holds, long minute) {
     /// @param missing the names of the unit's missing machines

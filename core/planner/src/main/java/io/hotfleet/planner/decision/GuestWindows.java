@@ -11,6 +11,7 @@ import io.hotfleet.planner.unit.SelectedUpdate;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.unit.Work;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +48,13 @@ record GuestWindows(UpdateSelector selector, RestartRules rules) {
     /// Only those that differ from the host's.
     private Set<MaintenanceWindow> ofRunningGuests(Unit host, Member member) {
         Set<MaintenanceWindow> windows = new LinkedHashSet<>();
-        for (HostedMachines.Carried carried : hosts().guestsOf(member.number())) {
+        Collection<HostedMachines.Carried> guests = hosts().guestsOf(member.number());
+        if (guests.size() > 1) {
+            rules.related()
+                    .units()
+                    .prefetch(guests.stream().map(one -> one.guest().unit()).toList());
+        }
+        for (HostedMachines.Carried carried : guests) {
             Place guest = carried.guest();
             UnitSnapshot unit = rules.related().units().unit(guest.unit());
             MaintenanceWindow window = unit.unit().window();

@@ -18,10 +18,12 @@ public record StepAnswer(Result result, String note, long at) {
         /// Its deadline has passed.
         UNANSWERED,
         /// By an operator.
-        SKIPPED;
+        SKIPPED,
+        /// With a restore of the database; see [StepRun#lost].
+        LOST;
 
         public boolean isOfScript() {
-            return this != UNANSWERED && this != SKIPPED;
+            return this != UNANSWERED && this != SKIPPED && this != LOST;
         }
     }
 

@@ -32,7 +32,7 @@ public record StepDelay(String step, StepAnswer answer, long since, int failures
         StepText text =
                 switch (answer.result()) {
                     case NOT_YET -> StepText.STEP_NOT_READY;
-                    case UNANSWERED -> StepText.STEP_UNANSWERED;
+                    case UNANSWERED, LOST -> StepText.STEP_UNANSWERED;
                     case FAILED, DONE, SKIPPED -> StepText.STEP_HAS_FAILED;
                 };
         return text.of(machine, step);

@@ -70,6 +70,17 @@ public record StepRun(
         return new StepRun(offer, State.OFFERED, null, null, 0, false, null);
     }
 
+    /// Stands for all attempts before its minute that a restored database may lack. It has only an "afterwards", and
+    /// its offer's action means nothing.
+    public static StepRun lost(Offer offer) {
+        StepAnswer lost = new StepAnswer(StepAnswer.Result.LOST, "", offer.at);
+        return new StepRun(offer, State.OWED, null, lost, 0, true, owedFrom(offer.at + offer.keepMinutes));
+    }
+
+    public boolean isLost() {
+        return before != null && before.result() == StepAnswer.Result.LOST;
+    }
+
     /// Whether its command has not ended yet.
     public boolean isActive() {
         return state == State.OFFERED || state == State.WAITING;

@@ -53,7 +53,6 @@ import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.state.MemberStore;
 import io.hotfleet.planner.state.SlotStore;
-import io.hotfleet.planner.state.StepStore;
 import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.FleetModel;
@@ -494,7 +493,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     }
 
     @Override
-    public StepStore steps() {
+    public MemorySteps steps() {
         return state.steps();
     }
 

@@ -80,7 +80,7 @@ final class MemoryRestore implements RestoreStore {
 
     @Override
     public void withdrawCommands(long minute) {
-        state.steps().noteChangeOfAll();
+        state.steps().noteRestore();
         topology().units().map(state.units()::snapshot).forEach(unit -> {
             Command open = unit.state().open();
             if (open != null) {

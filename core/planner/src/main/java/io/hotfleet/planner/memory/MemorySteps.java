@@ -18,11 +18,12 @@ import org.jspecify.annotations.NullMarked;
 /// The steps of a fleet in memory. One that has ended without being fetched is forgotten, so a plan keeps only those
 /// of its open commands.
 @NullMarked
-final class MemorySteps implements StepStore {
+public final class MemorySteps implements StepStore {
     private final Map<Key, StepRun> all = new LinkedHashMap<>();
     private final Map<Integer, Map<Key, StepRun>> activeByMachine = new HashMap<>();
     private final Set<Key> news = new LinkedHashSet<>();
     private boolean isSimulated = true;
+    private boolean isRestored;
 
     private record Key(long command, String step) {}
 
@@ -35,7 +36,8 @@ final class MemorySteps implements StepStore {
     }
 
     /// See [RestoreStore#withdrawCommands].
-    void noteChangeOfAll() {
+    void noteRestore() {
+        isRestored = true;
         save(all.values().stream()
                 .filter(StepRun::isActive)
                 .map(StepRun::withChange)
@@ -45,6 +47,13 @@ final class MemorySteps implements StepStore {
     @Override
     public boolean isSimulated() {
         return isSimulated;
+    }
+
+    @Override
+    public boolean takeLoss() {
+        boolean wasRestored = isRestored;
+        isRestored = false;
+        return wasRestored;
     }
 
     @Override
@@ -109,8 +118,8 @@ final class MemorySteps implements StepStore {
                 .toList();
     }
 
-    @Override
-    public List<StepRun> lock(String step, List<Long> commands) {
+    /// Those that exist, of some withheld commands.
+    public List<StepRun> find(String step, List<Long> commands) {
         return commands.stream()
                 .flatMap(command -> Stream.ofNullable(all.get(new Key(command, step))))
                 .toList();

@@ -53,7 +53,7 @@ public record Restraints(
     }
 
     /// Whether the stored state of the unit's machines may be out of date.
-    boolean isRestored(Unit unit, Policy policy) {
+    public boolean isRestored(Unit unit, Policy policy) {
         return holds.stream().anyMatch(hold -> hold.hold().equals(FleetHold.RESTORE) && hold.covers(unit, policy));
     }
 

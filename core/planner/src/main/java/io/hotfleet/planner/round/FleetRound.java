@@ -44,8 +44,8 @@ public record FleetRound(LiveContext in, FleetMemory memory, int unitsMax) {
     /// @param events to be published after the commit
     /// @param isQuiet whether the round has neither changed a rollout nor looked at a unit, and so has left nothing
     ///     for the next one to count
-    /// @param isRoutine whether it knew all reports, has left no work, and has moved no rollout and withdrawn no
-    // command
+    /// @param isRoutine whether it knew all reports, has left no work, and has moved no rollout and
+    ///     withdrawn no command
     public record Turn(
             List<RolloutEvent> events, RoundResult result, FleetMemory memory, boolean isQuiet, boolean isRoutine) {}
 

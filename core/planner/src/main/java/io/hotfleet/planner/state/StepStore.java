@@ -28,14 +28,14 @@ public interface StepStore extends StepReader {
     /// The same for [StepRun#offersAfterwards].
     List<StepRun> lockDue(String step, long minute, int limit);
 
-    /// Those that exist, of some withheld commands.
-    List<StepRun> lock(String step, List<Long> commands);
-
     /// Whether any step of this name is not closed.
     boolean hasOpen(String step);
 
     /// Applies [StepRun#withChange] to the steps of the machine's delivered command.
     void noteChange(int machine);
+
+    /// Whether the fleet has been restored from a backup since the last call.
+    boolean takeLoss();
 
     /// Stores steps that are new or locked.
     void save(Collection<StepRun> runs);

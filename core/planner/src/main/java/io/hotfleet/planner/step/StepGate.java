@@ -213,7 +213,7 @@ public final class StepGate {
         return switch (answer.result()) {
             case DONE, SKIPPED -> false;
             case NOT_YET -> true;
-            case FAILED, UNANSWERED -> !step.continuesUnanswered();
+            case FAILED, UNANSWERED, LOST -> !step.continuesUnanswered();
         };
     }
 

@@ -1,6 +1,5 @@
 package io.hotfleet.planner.step;
 
-import io.hotfleet.planner.machine.StepAnswer;
 import io.hotfleet.planner.machine.StepRun;
 import io.hotfleet.planner.progress.KeptSteps;
 import io.hotfleet.planner.rollout.ActionRefused;
@@ -8,20 +7,14 @@ import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.StepStore;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/// What a step's script fetches and answers. Neither waits for a round, and both are idempotent.
+/// What a step's script fetches. That waits for no round, and is idempotent, like [StepAnswers].
 public record StepItems(FleetTransaction in, String step) {
     /// How often the machine of an "afterwards" that waits is looked at again.
     static final long HARM_REVIEW_MINUTES = 15;
-
-    private static final Pattern ID = Pattern.compile("([0-9]{1,18})-[0-9]{1,10}");
 
     public enum Phase {
         BEFORE,
@@ -30,8 +23,6 @@ public record StepItems(FleetTransaction in, String step) {
 
     /// @param run has been fetched
     public record Item(Phase phase, StepRun run) {}
-
-    public record Answer(String id, Phase phase, StepAnswer.Result result, String note) {}
 
     /// What is to be done now, with every "before" first. An item is returned until it has an answer.
     ///
@@ -46,7 +37,7 @@ public record StepItems(FleetTransaction in, String step) {
             int wanted = limit - items.size();
             List<StepRun> due = store.lockDue(step, in.minute(), wanted);
             List<StepRun> ready = unharmed(due);
-            ready.forEach(run -> items.add(new Item(Phase.AFTERWARDS, run)));
+            describedAgain(ready).forEach(run -> items.add(new Item(Phase.AFTERWARDS, run)));
             // Those that are ready would be found again.
             mayHaveMore = due.size() == wanted && ready.isEmpty();
         }
@@ -74,6 +65,19 @@ public record StepItems(FleetTransaction in, String step) {
                 .toList();
     }
 
+    /// The backup may have lacked the facts of a lost attempt's machine, such as its hardware id.
+    private List<StepRun> describedAgain(List<StepRun> ready) {
+        List<StepRun> lost = ready.stream().filter(StepRun::isLost).toList();
+        if (lost.isEmpty()) {
+            return ready;
+        }
+        Map<StepRun.Offer, StepRun> described = new HashMap<>();
+        new StepSubjects(in).describe(lost).forEach(run -> described.put(run.offer(), run));
+        return ready.stream()
+                .map(run -> described.getOrDefault(run.offer(), run))
+                .toList();
+    }
+
     /// Postpones the others.
     private List<StepRun> unharmed(List<StepRun> due) {
         if (due.stream().noneMatch(StepRun::changed)) {
@@ -85,52 +89,5 @@ public record StepItems(FleetTransaction in, String step) {
                         .map(run -> run.postponed(in.minute() + HARM_REVIEW_MINUTES))
                         .toList());
         return due.stream().filter(run -> !kept.contains(run)).toList();
-    }
-
-    /// Stores the answers, and returns those that are refused: no such item was fetched, or it is an "afterwards" that
-    /// is not due yet.
-    public Map<Answer, ActionRefused> answer(List<Answer> answers) {
-        List<Long> commands = answers.stream()
-                .map(answer -> ID.matcher(answer.id()))
-                .filter(Matcher::matches)
-                .map(parts -> Long.valueOf(parts.group(1)))
-                .toList();
-        Map<String, StepRun> runs = new HashMap<>();
-        in.steps().lock(step, commands).stream()
-                .filter(StepRun::isFetched)
-                .forEach(run -> runs.put(run.offer().id(), run));
-
-        Map<Answer, ActionRefused> refused = new LinkedHashMap<>();
-        Map<String, StepRun> changed = new LinkedHashMap<>();
-        for (Answer answer : answers) {
-            StepRun run = runs.get(answer.id());
-            if (run == null) {
-                refused.put(answer, notFound(answer.id()));
-            } else if (answer.phase() == Phase.AFTERWARDS && !isDue(run.cleanUp())) {
-                refused.put(answer, notDue(answer.id()));
-            } else {
-                StepAnswer given = new StepAnswer(answer.result(), answer.note(), in.minute());
-                StepRun answered = answer.phase() == Phase.BEFORE ? run.answered(given) : run.cleanedUp(given);
-                runs.put(answer.id(), answered);
-                changed.put(answer.id(), answered);
-            }
-        }
-        in.steps().save(changed.values());
-        return refused;
-    }
-
-    private boolean isDue(StepRun.@Nullable CleanUp cleanUp) {
-        return cleanUp != null && cleanUp.due() <= in.minute();
-    }
-
-    private ActionRefused notFound(String id) {
-        return new ActionRefused(
-                ActionRefused.Why.STEP_NOT_FOUND,
-                "Step '%s' of fleet '%s' has no item '%s'.".formatted(step, in.name(), id));
-    }
-
-    private static ActionRefused notDue(String id) {
-        return new ActionRefused(
-                ActionRefused.Why.STEP_NOT_DUE, "The afterwards of item '%s' is not due yet.".formatted(id));
     }
 }

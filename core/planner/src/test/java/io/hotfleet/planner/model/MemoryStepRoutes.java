@@ -4,6 +4,7 @@ import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.StepAnswer;
 import io.hotfleet.planner.machine.StepRun;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
+import io.hotfleet.planner.step.StepAnswers;
 import io.hotfleet.planner.step.StepItems;
 import io.hotfleet.planner.step.StepSkips;
 import java.util.List;
@@ -26,16 +27,20 @@ public record MemoryStepRoutes(InMemoryLiveFleet fleet) implements StepRoutes {
                 run.offer().action() == Command.Action.UNINSTALL,
                 run.before() != null && run.before().result().isOfScript()
                         ? run.before().note()
-                        : null);
+                        : null,
+                run.isLost());
     }
 
     @Override
     public void answer(Item item, StepAnswer.Result result, String note) {
-        new StepItems(fleet, item.step())
-                .answer(List.of(new StepItems.Answer(item.id(), item.phase(), result, note)))
-                .forEach((answer, refusal) -> {
-                    throw refusal;
-                });
+        StepAnswers answers = new StepAnswers(
+                fleet.name(), item.step(), List.of(new StepAnswers.Answer(item.id(), item.phase(), result, note)));
+        StepAnswers.Applied applied =
+                answers.applyTo(fleet.steps().find(item.step(), answers.commands()), fleet.minute());
+        fleet.steps().save(applied.changed());
+        applied.refused().forEach((answer, refusal) -> {
+            throw refusal;
+        });
     }
 
     @Override

@@ -174,11 +174,54 @@ public abstract class StepContract {
     public void aRestoreKeepsTheSnapshotsOfItsOpenCommands() {
         deliver();
         fleet.restore();
+        fleet.trustBackup();
         pass(KEEP - 1);
 
         assertThat(items("snapshot", "erp")).isEmpty();
         pass(KEEP);
         assertThat(find("snapshot", "erp").phase()).isEqualTo(Phase.AFTERWARDS);
+    }
+
+    @Test
+    public void afterARestoreEveryStepOfEveryMachineIsOwedForWhatTheBackupLacks() {
+        start();
+        fleet.restore();
+        pass(30);
+        assertThat(fleet.steps().fetch("backup", 100)).as("before the resume").isEmpty();
+
+        fleet.trustBackup();
+        fleet.setPaused(true);
+        pass(KEEP - 1);
+        assertThat(fleet.steps().fetch("backup", 100))
+                .allMatch(item -> item.restored() && item.phase() == Phase.AFTERWARDS && item.before() == null)
+                .extracting(Item::machine)
+                .containsExactlyInAnyOrder("c-1", "c-2", "erp");
+        assertThat(items("snapshot", "erp")).isEmpty();
+        pass(1);
+        assertThat(fleet.steps().fetch("snapshot", 100))
+                .extracting(Item::machine)
+                .containsExactly("erp");
+        assertThat(answer("snapshot", "erp", DONE).id()).endsWith("-" + (now - KEEP));
+
+        fleet.setPaused(false);
+        fleet.setPaused(true);
+        pass(KEEP);
+        assertThat(items("snapshot", "erp")).as("after a second resume").isEmpty();
+    }
+
+    @Test
+    public void afterARestoreNothingIsUndoneUntilItsMachineHasReported() {
+        deliver();
+        fleet.restore();
+        fleet.setPaused(false);
+        pass(1);
+        pass(2 * KEEP);
+        assertThat(items("snapshot", "erp")).isEmpty();
+
+        fleet.trustBackup();
+        fleet.setPaused(true);
+        pass(15);
+        assertThat(items("snapshot", "erp")).extracting(Item::restored).containsExactlyInAnyOrder(false, true);
     }
 
     protected void start() {

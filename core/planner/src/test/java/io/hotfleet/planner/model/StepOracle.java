@@ -71,6 +71,10 @@ final class StepOracle {
     }
 
     void fetched(Item item) {
+        if (item.restored()) {
+            checkRestored(item);
+            return;
+        }
         if (item.phase() == Phase.BEFORE) {
             if (attempts.putIfAbsent(key(item), new Attempt(item)) == null && !item.removes()) {
                 steps.stream()
@@ -96,7 +100,34 @@ final class StepOracle {
         attempt.isUndone = true;
     }
 
+    /// It undoes every attempt of its step and machine that has a lower minute in its id.
+    private void checkRestored(Item item) {
+        check(item.phase() == Phase.AFTERWARDS, "a restore begins no step", item);
+        for (Attempt attempt : attempts.values()) {
+            boolean isUndoneByIt = attempt.item.step().equals(item.step())
+                    && attempt.item.machine().equals(item.machine())
+                    && minuteOf(attempt.item) < minuteOf(item);
+            if (isUndoneByIt) {
+                check(
+                        fleet.feed().stream().noneMatch(command -> command.id() == attempt.command),
+                        "a restore undoes no step of an open command",
+                        item);
+                check(
+                        attempt.installedAt + step(item).keepMinutes() <= now(),
+                        "a restore undoes no step that is still kept",
+                        item);
+            }
+        }
+    }
+
+    private static long minuteOf(Item item) {
+        return Long.parseLong(item.id().substring(item.id().indexOf('-') + 1));
+    }
+
     void answered(Item item, Result result) {
+        if (item.restored()) {
+            return;
+        }
         Attempt attempt = attempts.get(key(item));
         if (item.phase() == Phase.AFTERWARDS) {
             attempt.isOwed = result != Result.DONE;

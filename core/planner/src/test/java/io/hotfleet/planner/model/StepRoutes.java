@@ -7,7 +7,8 @@ import java.util.List;
 /// The steps of a [FleetUnderTest], as scripts and operators use them.
 public interface StepRoutes {
     /// @param before the note of the answer to "before", as an "afterwards" repeats it; null without an answer
-    record Item(String id, String step, Phase phase, String machine, boolean removes, String before) {}
+    record Item(
+            String id, String step, Phase phase, String machine, boolean removes, String before, boolean restored) {}
 
     List<Item> fetch(String step, int limit);
 

@@ -80,7 +80,7 @@ public record RestoreTables(Transaction transaction, int fleet) implements Resto
 
     @Override
     public void withdrawCommands(long minute) {
-        new StepRunTables(transaction, fleet).noteChangeOfAll();
+        new StepRunTables(transaction, fleet).noteRestore();
         transaction.write(RETURN_SLOTS, fleet);
         transaction.write(WITHDRAW, fleet, (int) minute);
         new OpenCommands(transaction, fleet).tell();

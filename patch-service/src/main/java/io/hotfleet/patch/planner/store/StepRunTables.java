@@ -10,6 +10,7 @@ import io.hotfleet.planner.machine.StepSubject;
 import io.hotfleet.planner.state.StepStore;
 import io.hotfleet.postgres.StoredJson;
 import io.hotfleet.postgres.Transaction;
+import io.hotfleet.rest.FleetId;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.vertx.sqlclient.Row;
 import java.io.UncheckedIOException;
@@ -43,7 +44,9 @@ public record StepRunTables(Transaction transaction, int fleet) implements StepS
             order by offered, command limit $4 for update skip locked""";
     private static final String LOCK_DUE = SELECT
             + "state = 'OWED' and step = $2 and after_next <= $3 order by after_next limit $4 for update skip locked";
-    private static final String LOCK = SELECT + "command = any($2) and step = $3 order by command for update";
+    private static final String LOCK = """
+            select %s from fleet f join step_run s using (fleet) where f.id = $1 and command = any($2) and step = $3
+            order by command for update of s""".formatted(COLUMNS);
     private static final String LATEST = SELECT + "machine = $2 order by command desc, offered desc, step limit $3";
 
     private static final String DELIVERED =
@@ -59,6 +62,8 @@ public record StepRunTables(Transaction transaction, int fleet) implements StepS
     private static final String CHANGE_ALL =
             "update step_run set changed = true where fleet = $1 and not changed and " + IS_ACTIVE;
     private static final String CHANGE = CHANGE_ALL + " and machine = $2 and delivered <> 0";
+    private static final String NOTE_LOSS = "update live_fleet set steps_lost = true where fleet = $1";
+    private static final String TAKE_LOSS = "update live_fleet set steps_lost = false where fleet = $1 and steps_lost";
 
     private static final String SAVE = """
             insert into step_run (fleet, %s)
@@ -116,9 +121,10 @@ public record StepRunTables(Transaction transaction, int fleet) implements StepS
         return list(LOCK_DUE, fleet, step, (int) minute, limit);
     }
 
-    @Override
-    public List<StepRun> lock(String step, List<Long> commands) {
-        return list(LOCK, fleet, commands.toArray(Long[]::new), step);
+    /// Those that exist, of some withheld commands. It finds the fleet by its name, so it can be a transaction's first
+    /// statement.
+    public static List<StepRun> lock(Transaction transaction, FleetId fleet, String step, List<Long> commands) {
+        return transaction.list(LOCK, StepRunTables::run, fleet.value(), commands.toArray(Long[]::new), step);
     }
 
     @Override
@@ -147,8 +153,14 @@ public record StepRunTables(Transaction transaction, int fleet) implements StepS
     }
 
     /// After a restore, any open command may have been carried out.
-    void noteChangeOfAll() {
+    void noteRestore() {
         transaction.write(CHANGE_ALL, fleet);
+        transaction.write(NOTE_LOSS, fleet);
+    }
+
+    @Override
+    public boolean takeLoss() {
+        return transaction.rows(TAKE_LOSS, fleet).rowCount() > 0;
     }
 
     @Override

@@ -10,7 +10,11 @@ import io.hotfleet.stack.postgres.PostgresServer;
 import io.hotfleet.stack.process.ProgressWait;
 import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.supervisor.StackLease;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +36,9 @@ public final class LiveNightBench {
     /// One step before the window.
     private static final String CLOCK = "\"clock\": {\"at\": \"2026-10-14T20:50:00Z\", \"factor\": 0}";
 
-    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration QUIET_SPAN = Duration.ofSeconds(5);
+    private static final Duration IDLE_SPAN = Duration.ofSeconds(20);
     private static final double QUIET_PROCESSOR_MS = 300;
     private static final int QUIET_SPANS_MAX = 12;
 
@@ -60,18 +65,22 @@ public final class LiveNightBench {
     private final StackLease lease;
     private final PatchProcess patch;
     private final Postgres postgres;
+    private final Connection watching;
     private final HostedEstate estate;
     private final LiveFleet fleet;
     private final NightAgents agents;
     private final NightScripts scripts;
     private final NightScripts.Answers answers;
     private double longestRoundSeconds;
+    private boolean restartedHosts;
 
-    private LiveNightBench(StackLease lease, PatchProcess patch, int size, NightScripts.Answers answers) {
+    private LiveNightBench(
+            StackLease lease, PatchProcess patch, Connection watching, int size, NightScripts.Answers answers) {
         Map<String, String> kbs = new HashMap<>();
         this.lease = lease;
         this.patch = patch;
         this.postgres = new Postgres(patch.settings(), lease);
+        this.watching = watching;
         this.estate = new HostedEstate(
                 size,
                 product -> kbs.computeIfAbsent(
@@ -91,43 +100,90 @@ public final class LiveNightBench {
         Home home = Home.current();
         System.out.println(home.checkout());
         boolean right = RunningStack.use(true, lease -> {
-            try (PatchProcess patch = new PatchProcess(home, lease)) {
-                List<Boolean> results = Stream.of(arguments)
-                        .skip(1)
-                        .flatMap(size -> nights.stream()
-                                .map(answers ->
-                                        new LiveNightBench(lease, patch, Integer.parseInt(size), answers).run()))
-                        .toList();
+            try (PatchProcess patch = new PatchProcess(home, lease);
+                    Connection watching = new Postgres(patch.settings(), lease).connect()) {
+                List<Boolean> results = new ArrayList<>();
+                for (String size : Stream.of(arguments).skip(1).toList()) {
+                    results.add(compare(nights.stream()
+                            .map(answers -> new LiveNightBench(lease, patch, watching, Integer.parseInt(size), answers))
+                            .toList()));
+                }
                 return !results.contains(false);
+            } catch (SQLException e) {
+                throw Postgres.unavailable(e);
             }
         });
         System.exit(right ? 0 : 1);
     }
 
-    private boolean run() {
+    /// Returns whether all were right. The first has no steps.
+    ///
+    /// A night with steps waits for more rounds, and a stack also works while it waits. Real nights are equally
+    /// long, so the second ratio adds that idle work to the night without steps.
+    private static boolean compare(List<LiveNightBench> nights) {
+        LiveNightBench first = nights.getFirst();
+        Used plain = first.play();
+        double idleMsPerSecond = nights.size() == 1 ? 0 : first.idleMsPerSecond();
+        first.changeOneList();
+        boolean isRight = first.end();
+        for (LiveNightBench night : nights.subList(1, nights.size())) {
+            Used used = night.play();
+            double idleMs = idleMsPerSecond * Math.max(0, used.seconds() - plain.seconds());
+            System.out.printf(
+                    "  %.2f times the night without steps, or %.2f times if that had lasted as long%n",
+                    used.totalMs() / plain.totalMs(), used.totalMs() / (plain.totalMs() + idleMs));
+            isRight &= night.end();
+        }
+        return isRight;
+    }
+
+    private Used play() {
         register();
-        measure("%,d machines, the night%s".formatted(fleet.machines(), answers.words), this::playNight);
+        Used used = measure("%,d machines, the night%s".formatted(fleet.machines(), answers.words), this::playNight);
         System.out.printf(
                 "  %,d commands, %,d slots, %,d changed lists. Longest round: %.1f s%n",
                 agents.reports(), agents.slots(), agents.changedLists(), longestRoundSeconds);
-        boolean restartedHosts = agents.changedLists() > 0;
-        for (boolean running : answers == NightScripts.Answers.NO_STEPS ? List.of(false, true) : List.<Boolean>of()) {
+        restartedHosts = agents.changedLists() > 0;
+        return used;
+    }
+
+    private double idleMsPerSecond() {
+        Used idle = measure("  idle", () -> ProgressWait.pause(IDLE_SPAN));
+        return idle.totalMs() / idle.seconds();
+    }
+
+    private void changeOneList() {
+        for (boolean running : List.of(false, true)) {
             measure(running ? "  one list, a guest starts" : "  one list, a guest stops", () -> {
                 agents.switchGuest("b0-host-0", running);
                 settle();
             });
         }
-        boolean right = restartedHosts
+    }
+
+    /// Deletes the fleet, and returns whether its night was right.
+    private boolean end() {
+        boolean isRight = restartedHosts
                 && scripts.haveUndone(agents.reports())
                 && fleet.counted() == agents.reports()
                 && patch.metric("hotfleet_patch_missed_wakeups_total") == 0;
         System.out.print(
-                right ? "" : "WRONG: no host restarted, a report or a step was lost, or a unit missed a wake-up\n");
+                isRight ? "" : "WRONG: no host restarted, a report or a step was lost, or a unit missed a wake-up\n");
         for (Service service : List.of(Service.PATCH, Service.LICENSING)) {
             ServiceClient client = patch.client(service);
             client.send(client.request("api/v1/fleets/" + FLEET).DELETE().build());
         }
-        return right;
+        vacuum();
+        return isRight;
+    }
+
+    /// Otherwise the next night would pay for removing this one's rows.
+    private void vacuum() {
+        try (Statement statement = watching.createStatement()) {
+            statement.execute("vacuum");
+        } catch (SQLException e) {
+            throw Postgres.unavailable(e);
+        }
     }
 
     private void register() {
@@ -141,15 +197,15 @@ public final class LiveNightBench {
         AppliedEstate.register(patch, path, estate.entries());
         ObjectNode lists = JsonMapper.builder().build().createObjectNode();
         estate.guestsByHost().keySet().forEach(host -> lists.put(host, agents.usualList(host)));
-        postgres.number(STORE_LISTS, lists.toString());
-        await("the entitlements", () -> postgres.number("select count(*) from entitlement") >= fleet.machines());
+        number(STORE_LISTS, lists.toString());
+        await("the entitlements", () -> number("select count(*) from entitlement") >= fleet.machines());
         beat();
         awaitQuiet();
     }
 
     private void playNight() {
         for (int step = 0; step < STEPS; step++) {
-            postgres.number(MOVE_CLOCK, STEP.toMillis());
+            number(MOVE_CLOCK, STEP.toMillis());
             agents.finishCommands();
             settle();
             beat();
@@ -157,7 +213,7 @@ public final class LiveNightBench {
             agents.beginCommands();
             longestRoundSeconds = Math.max(longestRoundSeconds, patch.metric("hotfleet_patch_round_seconds_max"));
         }
-        postgres.number(MOVE_CLOCK, STEP.toMillis());
+        number(MOVE_CLOCK, STEP.toMillis());
         agents.finishCommands();
         settle();
         scripts.work(this::awaitAnswers);
@@ -166,20 +222,24 @@ public final class LiveNightBench {
     private void beat() {
         long sentMs = System.currentTimeMillis();
         agents.sendHeartbeats();
-        await("the heartbeats", () -> postgres.number("select count(*) from heartbeat where seen_ms < ?", sentMs) == 0);
+        await("the heartbeats", () -> number("select count(*) from heartbeat where seen_ms < ?", sentMs) == 0);
         settle();
     }
 
     private void awaitAnswers() {
-        await("the steps", () -> postgres.number(UNSEEN_ANSWERS) == 0);
+        await("the steps", () -> number(UNSEEN_ANSWERS) == 0);
         settle();
     }
 
     private void settle() {
-        await("the scheduler", () -> postgres.number(IS_SETTLED) == 1);
+        await("the scheduler", () -> number(IS_SETTLED) == 1);
     }
 
-    /// Each query opens a connection, so it asks less often than [PatchProcess#await] would.
+    private long number(String sql, Object... parameters) {
+        return Postgres.number(watching, sql, parameters);
+    }
+
+    /// It asks less often than [PatchProcess#await] would, because the queries are part of what is measured.
     private void await(String what, BooleanSupplier done) {
         patch.await(what, () -> {
             ProgressWait.pause(POLL);
@@ -199,7 +259,7 @@ public final class LiveNightBench {
         System.out.println("The stack did not come to rest, so its background work is included.");
     }
 
-    private void measure(String what, Runnable work) {
+    private Used measure(String what, Runnable work) {
         StackUsage before = StackUsage.of(lease, patch, postgres);
         long wal = postgres.walBytes();
         work.run();
@@ -213,5 +273,6 @@ public final class LiveNightBench {
                 used.processorMs(PostgresServer.NAME) / 1_000,
                 used.seconds(),
                 (postgres.walBytes() - wal) >> 10);
+        return used;
     }
 }

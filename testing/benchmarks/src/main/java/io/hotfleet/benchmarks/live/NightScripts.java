@@ -1,6 +1,8 @@
 package io.hotfleet.benchmarks.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.stack.process.ProgressWait;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -9,6 +11,15 @@ import org.jspecify.annotations.NullMarked;
 final class NightScripts {
     private static final List<String> STEPS = List.of("snapshot", "downtime");
 
+    /// The step runner's default `-ThrottleLimit`.
+    private static final int HANDLERS = 8;
+
+    /// What those finish in the five seconds between two of its exchanges, if each takes one second.
+    private static final int RUNNER_ANSWERS = 5 * HANDLERS;
+
+    /// One tick of the scheduler. A second round follows each that has had news.
+    private static final Duration FOLLOWING_ROUND = Duration.ofMillis(500);
+
     private final LiveFleet fleet;
     private final Answers answers;
     private int answered;
@@ -16,7 +27,7 @@ final class NightScripts {
 
     enum Answers {
         NO_STEPS(""),
-        IN_BATCHES(" with two steps, answered in batches"),
+        AS_THE_RUNNER(" with two steps, answered as the step runner does"),
         ONE_BY_ONE(" with two steps, answered one by one");
 
         final String words;
@@ -52,31 +63,60 @@ final class NightScripts {
         do {
             before = answered;
             for (String step : steps()) {
-                if (answerAll(step)) {
-                    settle.run();
+                if (answers == Answers.ONE_BY_ONE) {
+                    answerOneByOne(step, settle);
+                } else {
+                    answerAsTheRunner(step, settle);
                 }
             }
         } while (answered > before);
     }
 
-    private boolean answerAll(String step) {
-        int before = answered;
-        JsonNode items;
+    /// The requests of `agent-windows/steps/lib/StepLoop.ps1`. Its five seconds are not waited out, but each batch gets
+    /// the rounds that it would get in them.
+    private void answerAsTheRunner(String step, Runnable settle) {
+        List<JsonNode> batch = List.of();
         do {
-            items = fleet.post("steps/%s/fetch?limit=100".formatted(step), "").path("items");
-            if (answers == Answers.ONE_BY_ONE) {
-                items.forEach(item -> answer(step, item));
-            } else if (!items.isEmpty()) {
-                List<String> batch =
-                        items.valueStream().map(NightScripts::answer).toList();
-                fleet.post("steps/%s/answers".formatted(step), "{\"items\": %s}".formatted(batch));
+            batch = fetch(step, 2 * HANDLERS + batch.size()).stream()
+                    .limit(RUNNER_ANSWERS)
+                    .toList();
+            if (!batch.isEmpty()) {
+                List<String> items = batch.stream().map(NightScripts::answer).toList();
+                fleet.post("steps/%s/answers".formatted(step), "{\"items\": %s}".formatted(items));
+                batch.forEach(this::count);
             }
-            answered += items.size();
-            undone += items.findValuesAsText("phase").stream()
-                    .filter("afterwards"::equals)
-                    .count();
-        } while (!items.isEmpty());
-        return answered > before;
+            if (!batch.stream().allMatch(NightScripts::undoes)) {
+                settle.run();
+                ProgressWait.pause(FOLLOWING_ROUND);
+            }
+        } while (!batch.isEmpty());
+    }
+
+    private void answerOneByOne(String step, Runnable settle) {
+        int before = answered;
+        for (List<JsonNode> items = fetch(step, 100); !items.isEmpty(); items = fetch(step, 100)) {
+            items.forEach(item -> answer(step, item));
+            items.forEach(this::count);
+        }
+        if (answered > before) {
+            settle.run();
+        }
+    }
+
+    private List<JsonNode> fetch(String step, int limit) {
+        return fleet.post("steps/%s/fetch?limit=%d".formatted(step, limit), "")
+                .path("items")
+                .valueStream()
+                .toList();
+    }
+
+    private void count(JsonNode item) {
+        answered++;
+        undone += undoes(item) ? 1 : 0;
+    }
+
+    private static boolean undoes(JsonNode item) {
+        return item.path("phase").asText().equals("afterwards");
     }
 
     private void answer(String step, JsonNode item) {

@@ -48,8 +48,16 @@ final class Postgres {
 
     /// The one number that a query answers.
     long number(String sql, Object... parameters) {
-        try (Connection connection = connect();
-                PreparedStatement query = connection.prepareStatement(sql)) {
+        try (Connection connection = connect()) {
+            return number(connection, sql, parameters);
+        } catch (SQLException e) {
+            throw unavailable(e);
+        }
+    }
+
+    /// The same for a caller that polls, because a new connection costs the server more than most queries.
+    static long number(Connection connection, String sql, Object... parameters) {
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
                 query.setObject(i + 1, parameters[i]);
             }
@@ -58,8 +66,12 @@ final class Postgres {
                 return row.getLong(1);
             }
         } catch (SQLException e) {
-            throw Failure.of("the database is unavailable: " + e.getMessage(), e);
+            throw unavailable(e);
         }
+    }
+
+    static Failure unavailable(SQLException cause) {
+        return Failure.of("the database is unavailable: " + cause.getMessage(), cause);
     }
 
     long pid() {

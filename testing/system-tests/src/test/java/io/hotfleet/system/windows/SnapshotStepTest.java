@@ -14,8 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -41,7 +43,7 @@ class SnapshotStepTest {
     private static final int KEEP_MINUTES = 10;
 
     /// The method of a call to vCenter, or the last part of a path of Hotfleet.
-    private static final Pattern REQUEST_NAME = Pattern.compile("Body><(\\w+)|/(fetch|before|afterwards)[ ?]");
+    private static final Pattern REQUEST_NAME = Pattern.compile("Body><(\\w+)|/(fetch|answers)[ ?]");
 
     @RegisterExtension
     static final PowerShell SHELL = new PowerShell();
@@ -100,12 +102,12 @@ class SnapshotStepTest {
         Server server = enter(WEB).getFirst();
         awaitOffer(WEB, 1);
 
-        assertThat(killAfterEachRequest()).contains("fetch", "Login", "CreateSnapshot_Task", "Logout", "before");
+        assertThat(killAfterEachRequest()).contains("fetch", "Login", "CreateSnapshot_Task", "Logout", "answers");
         assertOnlySnapshot(1);
         install(server);
         awaitDue(WEB);
 
-        assertThat(killAfterEachRequest()).contains("fetch", "Login", "RemoveSnapshot_Task", "Logout", "afterwards");
+        assertThat(killAfterEachRequest()).contains("fetch", "Login", "RemoveSnapshot_Task", "Logout", "answers");
         assertThat(vCenter.snapshots()).isEmpty();
         assertThat(steps(WEB).findValuesAsText("result")).containsExactly("done", "done");
     }
@@ -114,10 +116,10 @@ class SnapshotStepTest {
     @Test
     void patchServiceIsKilledAtEachMoment() throws Exception {
         Server server = enter(WEB).getFirst();
-        Set<String> moments = ConcurrentHashMap.newKeySet();
-        moments.addAll(List.of("CreateSnapshot_Task", "before", "RemoveSnapshot_Task", "afterwards"));
+        Queue<String> moments = new ConcurrentLinkedQueue<>(
+                List.of("CreateSnapshot_Task", "answers", "RemoveSnapshot_Task", "answers"));
         afterEachRequest(name -> {
-            boolean kills = moments.remove(name);
+            boolean kills = name.equals(moments.peek()) && moments.remove(name);
             if (kills) {
                 fleet.killPatchService();
             }
@@ -126,10 +128,10 @@ class SnapshotStepTest {
         FutureTask<PowerShell.Result> runner = new FutureTask<>(() -> run("-PollSeconds 1"));
         Thread.startVirtualThread(runner);
         try {
-            awaitAcknowledged("/before");
+            awaitAcknowledged("before");
             assertOnlySnapshot(1);
             install(server);
-            awaitAcknowledged("/afterwards");
+            awaitAcknowledged("afterwards");
         } finally {
             RUNNER.kill();
         }
@@ -282,8 +284,9 @@ class SnapshotStepTest {
 
     /// The service dies with the first answer that reaches it, so the second is the runner's retry.
     private void awaitAcknowledged(String phase) {
-        OwnStack.await(() -> !fleet.network().requests(phase + " HTTP").isEmpty());
-        OwnStack.await(() -> fleet.network().requests(phase + " HTTP").size() > 1);
+        String answer = "\"phase\":\"%s\"".formatted(phase);
+        OwnStack.await(() -> !fleet.network().requests(answer).isEmpty());
+        OwnStack.await(() -> fleet.network().requests(answer).size() > 1);
         fleet.awaitPatchService();
     }
 

@@ -97,6 +97,26 @@ class VCenterSnapshotTest {
         assertThat(vCenter.snapshots()).map(Snapshot::id).containsExactly(1, 2, 3, 4, 6, 7);
     }
 
+    @Test
+    void afterARestoreItsEarlierSnapshotsAreDeletedAndNoOthers() throws IOException {
+        String restored = AFTERWARDS + "; $item.id = '1700000000000-100'; $item.restored = $true";
+        vCenter = new VCenter();
+        vCenter.addRunning("erp", UUID);
+        vCenter.takeSnapshot("erp", "hotfleet-5-98", "An administrator's, with such a name");
+        vCenter.takeSnapshot("erp", "renamed", "Hotfleet: fleet contoso, step snapshot, item 5-98.");
+        handle("$item.id = '5-98'; $item.fleet = 'fabrikam'");
+        handle("$item.id = '5-98'; $item.step = 'second'");
+        handle("$item.id = '5-98'");
+        handle("$item.id = '6-99'");
+        handle("$item.id = '1700000000001-100'");
+
+        assertThat(handle(restored))
+                .contains("Deleted the snapshot hotfleet-5-98 ", "Deleted the snapshot hotfleet-6-99 ");
+
+        assertThat(vCenter.snapshots()).map(Snapshot::id).containsExactly(1, 2, 3, 4, 7);
+        assertThat(handle(restored)).isEqualTo("done: No snapshot is left from before the restore.");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         $item.roles = 'dns', 'domain-controller' | done: Skipped, because erp-db is a domain controller.
