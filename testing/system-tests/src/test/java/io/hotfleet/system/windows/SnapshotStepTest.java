@@ -109,7 +109,7 @@ class SnapshotStepTest {
 
         assertThat(killAfterEachRequest()).contains("fetch", "Login", "RemoveSnapshot_Task", "Logout", "answers");
         assertThat(vCenter.snapshots()).isEmpty();
-        assertThat(steps(WEB).findValuesAsText("result")).containsExactly("done", "done");
+        assertDoneAndUndoneOnce();
     }
 
     /// One runner lives through it all. The service is killed while it awaits each answer, and once it has stored each.
@@ -139,7 +139,7 @@ class SnapshotStepTest {
         assertThat(runner.get().error()).isEqualTo(PowerShell.KILLED);
         assertThat(moments).isEmpty();
         assertThat(vCenter.snapshots()).isEmpty();
-        assertThat(steps(WEB).findValuesAsText("result")).containsExactly("done", "done");
+        assertDoneAndUndoneOnce();
     }
 
     @Test
@@ -168,7 +168,7 @@ class SnapshotStepTest {
         Server server = enter(WEB).getFirst();
         awaitOffer(WEB, 1);
         afterEachRequest(name -> name.equals("CreateSnapshot_Task") && killRunner());
-        assertThat(runUntilIdle().error()).isEqualTo(PowerShell.KILLED);
+        assertThat(runUntilIdle().error()).as("%s", steps(WEB)).isEqualTo(PowerShell.KILLED);
         afterEachRequest(_ -> false);
         assertThat(vCenter.snapshots()).hasSize(1);
 
@@ -300,6 +300,11 @@ class SnapshotStepTest {
         server.run().succeeded();
         assertThat(server.calls()).isEqualTo("install restart");
         assertThat(fleet.standing(name)).isEqualTo(List.of(BASELINE, 1, 0));
+    }
+
+    private void assertDoneAndUndoneOnce() {
+        JsonNode steps = steps(WEB);
+        assertThat(steps.findValuesAsText("result")).as("%s", steps).containsExactly("done", "done");
     }
 
     /// @param id how many snapshots the machine has ever had
