@@ -100,7 +100,7 @@ final class TableUser {
 
     /// The console's first screen.
     Supplier<String> upload() {
-        return post(Service.CONSOLE, "/setup/start", withTable(new Multipart()));
+        return post(Service.CONSOLE, "/setup/start", withTable(new Multipart()).field("fleet", newName()));
     }
 
     /// The console's second screen, which requires that the questions of the first one were shown.
