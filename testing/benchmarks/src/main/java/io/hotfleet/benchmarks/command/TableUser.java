@@ -1,7 +1,6 @@
 package io.hotfleet.benchmarks.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.Multipart;
@@ -9,8 +8,6 @@ import io.hotfleet.stack.process.ProgressWait;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -117,8 +114,7 @@ final class TableUser {
     }
 
     Supplier<String> monthlyReport() {
-        YearMonth current = PatchTuesday.nextMonth(Instant.now()).minusMonths(1);
-        return getOfLiveFleet(Service.PATCH, "/api/v1/fleets/%s/monthly-reports/" + current);
+        return getOfLiveFleet(Service.PATCH, "/api/v1/fleets/%s/monthly-reports/" + MONTH);
     }
 
     /// The forecasts of all options, after a faulty update has stopped a rollout of a simulated fleet.
@@ -132,10 +128,7 @@ final class TableUser {
 
     private String stopRollout() {
         String name = newName();
-        Multipart form =
-                files(name).field("simulate", true).field("from", MONTH).field("faulty", FAULTY_KB);
-        stack.start();
-        stack.post(Service.SIMULATOR, "/api/v1/apply", form);
+        simulate(files(name).field("faulty", FAULTY_KB));
         String fleet = "/api/v1/fleets/" + name;
         stack.post(Service.PATCH, fleet + "/resume");
         long start = System.nanoTime();
@@ -151,15 +144,22 @@ final class TableUser {
         throw Failure.of("the faulty update has stopped no rollout after %d minutes".formatted(STOP_MAX.toMinutes()));
     }
 
-    /// A real fleet that is paused, as the set-up leaves it.
+    /// A paused fleet with simulated nodes. Without agents, every server would be held, and a plan would be empty.
     private String liveFleet() {
         if (liveFleet == null) {
             String name = newName();
-            stack.start();
-            stack.post(Service.PATCH, "/api/v1/apply", files(name));
+            simulate(files(name));
             liveFleet = name;
         }
         return liveFleet;
+    }
+
+    private void simulate(Multipart files) {
+        stack.start();
+        stack.post(
+                Service.SIMULATOR,
+                "/api/v1/apply",
+                files.field("simulate", true).field("from", MONTH));
     }
 
     private Supplier<String> post(Service service, String path, Multipart form) {

@@ -70,7 +70,7 @@ class LiveCommandsTest {
                 defaults: {kb: up-to-date, window: "saturday 20:00-04:00"}
                 servers: [{name: "s-[0001-2001]"}]
                 """);
-        out("apply", "--fleet", FLEET, file.toString());
+        apply(file);
 
         assertThat(out("machine", "show", FLEET, "s-2001")).containsPattern("Next update: .*\\d\\d:\\d\\d");
         assertThat(out("machine", "list", FLEET, "--search=s-2001")).containsPattern("s-2001 +\\d{4}-.* if resumed");
