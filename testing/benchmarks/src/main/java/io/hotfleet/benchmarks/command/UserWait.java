@@ -21,6 +21,8 @@ record UserWait(String way, String feature, Function<TableUser, Supplier<String>
     /// How the console and REST mark an answer that is incomplete, and would therefore seem cheaper than it is.
     private static final Pattern INCOMPLETE = Pattern.compile("data-unfinished|\"outOfTime\": ?true");
 
+    private static final int SHOWN_CHARACTERS = 200;
+
     static final UserWait YEAR =
             rest("year", user -> user.postFiles(SIMULATOR, "/api/v1/forecasts/year"), "\"servers\": ?#\\b");
 
@@ -115,10 +117,15 @@ record UserWait(String way, String feature, Function<TableUser, Supplier<String>
         // Text has a comma between the thousands, and JSON has none.
         String expected = proof.replace("#", Integer.toString(servers).replaceAll("\\B(?=(\\d{3})+$)", ",?"));
         if (!Pattern.compile(expected).matcher(output).find()) {
-            throw Failure.of("the output lacks " + expected);
+            throw Failure.of("the output lacks %s, and begins with: %s".formatted(expected, beginning(output)));
         }
         if (INCOMPLETE.matcher(output).find()) {
             throw Failure.of("the answer is incomplete, for example because the service ran out of time");
         }
+    }
+
+    private static String beginning(String output) {
+        String words = output.replaceAll("(<[^>]*+>|\\s)++", " ").strip();
+        return words.substring(0, Math.min(SHOWN_CHARACTERS, words.length()));
     }
 }
