@@ -90,6 +90,11 @@ final class TableUser {
         return post(service, path, files(newName()));
     }
 
+    /// What the console's card about failures requests.
+    Supplier<String> verdicts() {
+        return post(Service.SIMULATOR, "/api/v1/stress-tests", files(newName()).field("onlyVerdicts", true));
+    }
+
     /// The table alone, with the answers of `init`.
     Supplier<String> postTable(Service service, String path) {
         return post(service, path, tableWithAnswers().field("acceptProposals", true));

@@ -55,6 +55,7 @@ record UserWait(String way, String feature, Function<TableUser, Supplier<String>
             rest("setup", user -> user.postTable(PATCH, "/api/v1/setup"), "\"fleetFile\": ?\""),
             rest("check", user -> user.postFiles(SIMULATOR, "/api/v1/checks"), "\"servers\": ?#\\b"),
             rest("plan", user -> user.postFiles(SIMULATOR, "/api/v1/forecasts/month"), "\"machines\": ?#\\b"),
+            rest("verdicts", TableUser::verdicts, "-SQLCL"),
             rest("stress", user -> user.postFiles(SIMULATOR, "/api/v1/stress-tests"), "-SQLCL"),
             YEAR,
             rest("apply", user -> user.postFiles(PATCH, "/api/v1/apply"), "\"created\": ?true"),

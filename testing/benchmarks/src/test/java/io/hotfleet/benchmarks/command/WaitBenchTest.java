@@ -52,7 +52,8 @@ class WaitBenchTest {
 
         assertThat(right).isFalse();
         assertThat(printed.toString(UTF_8))
-                .containsPattern("command/check +3000  FAILED: the output lacks .*, and begins with: 3 of 2,999 servers")
+                .containsPattern(
+                        "command/check +3000  FAILED: the output lacks .*, and begins with: 3 of 2,999 servers")
                 .doesNotContain("init, check and plan");
     }
 
