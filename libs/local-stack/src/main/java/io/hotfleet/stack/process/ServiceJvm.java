@@ -45,6 +45,20 @@ public record ServiceJvm(String module, Path jar) {
     /// that a small beginning would make its peak larger.
     private static final String SMALL_HEAP = "-Xms64m";
 
+    /// The limits that the command's launcher gives the optimising compiler. Without them, it competes for the
+    /// processors throughout the first forecasts.
+    private static final List<String> COMPILER_LIMITS = List.of(
+            "-XX:FreqInlineSize=60",
+            "-XX:InlineSmallCode=600",
+            "-XX:MaxInlineLevel=6",
+            "-XX:LoopUnrollLimit=0",
+            "-XX:-LoopUnswitching",
+            "-XX:LoopOptsCount=5",
+            "-XX:Tier4InvocationThreshold=15000",
+            "-XX:Tier4MinInvocationThreshold=2000",
+            "-XX:Tier4CompileThreshold=40000",
+            "-XX:Tier4BackEdgeThreshold=120000");
+
     /// Options of a service that are its own, in a stack and in images.
     ///
     /// Calls of licensing-service are short: with the quick compiler alone it is ready sooner, and needs less
@@ -54,6 +68,7 @@ public record ServiceJvm(String module, Path jar) {
             case "licensing-service" -> List.of(QUICK_COMPILER);
             // it holds a page at a time
             case "console" -> List.of(QUICK_COMPILER, "-Xmx128m");
+            case "node-simulator" -> COMPILER_LIMITS;
             default -> List.of();
         };
     }

@@ -35,6 +35,14 @@ class ServiceProgramTest {
     }
 
     @Test
+    void nodeSimulatorHasTheCompilerLimitsOfTheCommand() throws IOException {
+        String launcher = Files.readString(Path.of("../../packaging/launcher/java.sh"));
+        String limits = launcher.replaceFirst("(?s).*readonly COMPILER_OPTIONS=\\(([^)]*).*", "$1");
+
+        assertThat(ServiceJvm.own("node-simulator")).containsExactly(limits.split("\\s+"));
+    }
+
+    @Test
     void withoutAnExecutableTheJvmRunsTheJar() throws IOException {
         packageJar(BUILT);
 
