@@ -50,8 +50,8 @@ public enum StressText implements MessageCode {
     STRESS_LACKS_REMEDIES(
             "Remedies and faulty updates were not tested.", "Abhilfen und fehlerhafte Updates wurden nicht getestet."),
     STRESS_LACKS_FAULTY(
-            "Not all faulty updates were tested, and the risk of a year is unknown.",
-            "Nicht alle fehlerhaften Updates wurden getestet, und das Risiko eines Jahres ist unbekannt."),
+            "Not all faulty updates and further machines were tested, and the risk of a year is unknown.",
+            "Nicht alle fehlerhaften Updates und zusätzlichen Computer wurden getestet, und das Risiko eines Jahres ist unbekannt."),
     STRESS_LACKS_EVIDENCE(
             "Some pictures and scenarios with remedies are missing.",
             "Einige Bilder und Szenarien mit Abhilfen fehlen."),

@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 ///
 /// 1. Each subject is tried as it is, which gives its verdict.
 /// 2. Those that fail get the [ProposedMoves] of their participants.
-/// 3. Each searches for its remedy among those moves.
+/// 3. Each searches for its free remedy among those moves.
 /// 4. The [MoveList] makes all moves of the remedies at once. If a service is then worse off than its own remedy
 ///    promised, the moves that caused it are dropped, and the search returns to step 2. Each round pins a further
 ///    guest, so there are at most as many as the fleet has guests.
-/// 5. Each gets its faulty updates, the most endangered first.
+/// 5. Each is tried with further machines and with faulty updates, the most endangered first.
 final class FleetTrials {
     private static final int PERCENT_AFTER_GRIDS = 30;
     private static final int PERCENT_AFTER_REMEDIES = 45;

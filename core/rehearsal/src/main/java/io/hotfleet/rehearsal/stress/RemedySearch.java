@@ -85,7 +85,9 @@ final class RemedySearch {
     }
 
     /// The free remedy, and as its last step the fewest machines that give the best verdict.
-    Optional<Cure<FailureGrid>> withMachines(Recipe free) {
+    Optional<Cure<FailureGrid>> withMachines(Optional<Cure<FailureGrid>> found) {
+        found.ifPresent(cure -> grids.put(cure.recipe().applyTo(subject).bed(), cure.left()));
+        Recipe free = found.map(Cure::recipe).orElse(Recipe.NONE);
         Recipe best = free;
         for (UnaryOperator<Remedy> addition : Additions.ALL) {
             if (result(best).grade() != Grade.SURVIVES

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// The trials of one subject that follow its verdict: remedies, and then faulty updates with their own remedies.
+/// The trials of one subject that follow its verdict: free remedies, and then further machines and faulty updates.
 final class SubjectTrials {
     private final StressSubject subject;
     private final FailureGrid grid;
@@ -28,7 +28,7 @@ final class SubjectTrials {
     /// What is known of a subject so far. It holds for every subject of the same shape.
     ///
     /// @param tried the one of them with which it was found
-    /// @param withMachines includes the free remedy
+    /// @param withMachines includes the free remedy; it is searched together with the faults
     /// @param faults empty until they have been tried
     record Outcome(
             StressSubject tried,
@@ -88,15 +88,17 @@ final class SubjectTrials {
     }
 
     Outcome withRemedies() {
-        RemedySearch search = new RemedySearch(subject, grid, bed -> night(bed, months.tested()));
-        Optional<Cure<FailureGrid>> free = search.free();
-        Optional<Cure<FailureGrid>> withMachines =
-                search.withMachines(free.map(Cure::recipe).orElse(Recipe.NONE));
-        return new Outcome(subject, grid, free, withMachines, Optional.empty());
+        return new Outcome(subject, grid, search().free(), Optional.empty(), Optional.empty());
+    }
+
+    private RemedySearch search() {
+        return new RemedySearch(subject, grid, bed -> night(bed, months.tested()));
     }
 
     /// @param remedied the result of [#withRemedies] for the same subject and grid
     Outcome withFaults(Outcome remedied) {
+        Optional<Cure<FailureGrid>> free = remedied.free();
+        Optional<Cure<FailureGrid>> withMachines = search().withMachines(free);
         boolean isTested = grid.night.obstacle.isEmpty();
         List<FaultyTrial> faulty = isTested ? faultyTrials.failing(subject.bed(), this::night) : List.of();
         boolean survivesCrashes =
@@ -105,14 +107,16 @@ final class SubjectTrials {
         boolean needsCure = grid.isStoppedByPatching()
                 || grid.whenQuiet().stream()
                         .anyMatch(failure -> failure.machines(subject.bed()).size() == 1);
-        Recipe first =
-                remedied.cure().filter(found -> needsCure).map(Cure::recipe).orElse(Recipe.NONE);
+        Recipe first = free.or(() -> withMachines)
+                .filter(found -> needsCure)
+                .map(Cure::recipe)
+                .orElse(Recipe.NONE);
         Faults faults = new Faults(
                 faulty,
                 faultyCure(faulty, first),
                 survivesCrashes ? Optional.of(faultyTrials.crashMinutes(subject.bed(), this::night)) : Optional.empty(),
                 risk(grid));
-        return new Outcome(subject, grid, remedied.free(), remedied.withMachines(), Optional.of(faults));
+        return new Outcome(subject, grid, free, withMachines, Optional.of(faults));
     }
 
     private MonthlyRisk risk(FailureGrid tested) {
