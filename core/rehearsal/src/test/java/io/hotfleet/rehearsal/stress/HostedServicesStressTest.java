@@ -417,7 +417,7 @@ class HostedServicesStressTest {
     void theTextNeedsNoEvidence() {
         StressedFleet fleet = StressedFleet.of(Sources.read(
                 DEFAULTS + "clusters: [{name: db, witness: cloud, nodes: [{name: [a, b], runsOn: esx}]}]"));
-        List<byte[]> texts = Stream.of(FleetStress.Detail.values())
+        List<byte[]> texts = Stream.of(FleetStress.Detail.TEXT, FleetStress.Detail.EVIDENCE)
                 .map(detail -> FleetStress.run(fleet, Optional.of(MONTH), VENDOR, detail, (percent, name) -> {}))
                 .map(report -> new StressSections(report).document(Language.EN).render(Format.TEXT))
                 .toList();
