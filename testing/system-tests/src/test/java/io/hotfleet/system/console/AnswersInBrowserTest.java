@@ -131,7 +131,9 @@ class AnswersInBrowserTest {
         assertThat(visitor.barriersInBothLanguages(page, "fleet-answers")).isEmpty();
         page.navigate("/fleets/real");
         page.locator("[data-answer=savings] progress").waitFor();
-        assertThat(page.innerText("[data-answer=failures] .lines")).contains("NF-SQLCL01");
+        page.locator("[data-answer=failures] .result").waitFor();
+        assertThat(page.innerText("[data-answer=failures] .result")).isEqualTo("unknown");
+        assertThat(page.innerText("[data-answer=failures]")).contains("a host or witness is unknown", "NF-SQLCL01");
         assertThat(page.locator("#protected").count()).isZero();
         page.navigate("/fleets/real/report");
         assertThat(page.innerText("main")).doesNotContain("%");

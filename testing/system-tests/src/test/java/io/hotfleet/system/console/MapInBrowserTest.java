@@ -73,7 +73,10 @@ class MapInBrowserTest {
                 .isEqualTo("1 machine is offline");
         assertThat(visitor.barriersInBothLanguages(page, "overview")).isEmpty();
         follow(page, "counted");
-        assertThat(page.innerText(".aggregate")).contains("501 protected");
+        assertThat(page.locator(".aggregate").allInnerTexts())
+                .as("the default rings")
+                .map(String::strip)
+                .containsExactly("26 protected", "475 protected");
         assertThat(page.innerText(".tile")).contains("offline");
         assertThat(page.locator(".tile b").allInnerTexts()).containsExactly("web-000007");
         assertThat(visitor.barriersInBothLanguages(page, "map-large")).isEmpty();
