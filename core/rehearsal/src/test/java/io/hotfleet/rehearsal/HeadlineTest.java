@@ -42,6 +42,18 @@ class HeadlineTest {
                 .noneMatch(sentence -> sentence.contains("in the past") || sentence.contains("price has changed"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 12"})
+    void updatesThatAServerOutOfSupportMissesAreNoSaving(boolean isLicensed, int restarts) {
+        JsonNode report = in2027("""
+                fleet: f
+                servers: [{name: old, product: windows-server-2016, kb: up-to-date, extendedSecurityUpdates: %s}]
+                """.formatted(isLicensed)).run();
+
+        assertThat(Rehearsal.restarts(report, "CUMULATIVE")).isEqualTo(restarts);
+        assertThat(Rehearsal.restarts(report, "HOTPATCH")).isEqualTo(restarts);
+    }
+
     @Test
     void savingOfServersWithAnUnknownUpdateIsExplained() {
         assertThat(headline(in2027("{fleet: f, defaults: {kb: unknown}, servers: ['s-[01-10]']}")))

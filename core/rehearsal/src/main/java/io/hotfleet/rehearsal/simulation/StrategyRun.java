@@ -97,11 +97,13 @@ class StrategyRun implements Conditions, VirtualTime.Observer {
     }
 
     RunResult run() {
-        for (int index = 0; strategy.hotpatches() && index < input.names().length; index++) {
+        for (int index = 0; index < input.names().length; index++) {
             if (!licences.fixesAtRestart(index).isEmpty()) {
                 time.fleet().requireFix(SimulationInput.number(index));
             }
-            time.fleet().entitle(SimulationInput.number(index), licences.entitlement(index));
+            if (needsEntitlement(index)) {
+                time.fleet().entitle(SimulationInput.number(index), licences.entitlement(index));
+            }
         }
         List<Hosting> hosts =
                 PlannerInput.hosts(input.fleet(), time.fleet().model().topology());
@@ -209,10 +211,20 @@ class StrategyRun implements Conditions, VirtualTime.Observer {
     }
 
     void changeFacts(int index, long minute, FactChanges facts) {
-        if (strategy.hotpatches() && !facts.isEmpty()) {
-            licences.change(index, minute, facts);
+        if (facts.isEmpty()) {
+            return;
+        }
+        boolean hadEntitlement = needsEntitlement(index);
+        licences.change(index, minute, facts);
+        if (hadEntitlement || needsEntitlement(index)) {
             time.current().entitle(SimulationInput.number(index), licences.entitlement(index));
         }
+    }
+
+    /// Without hotpatches, only the fact about Extended Security Updates matters. If the strategies differed in that,
+    /// the updates that a server does not get would count as saved restarts.
+    private boolean needsEntitlement(int index) {
+        return strategy.hotpatches() || licences.entitlement(index).extendedUpdates() != null;
     }
 
     private void schedule(FleetEvent event) {
