@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Json;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -79,7 +80,8 @@ class BadHotpatchTest {
         assertThatTheServiceAgreesWithTheNodes(BASELINE, 2);
         has(fleet.get(PATCH, "/overview"), "{'track': {'on': 7}, 'compliance': {'missing': 7}}");
 
-        fleet.advance(Instant.parse("2026-11-25T17:50:00Z"), LICENSING, PATCH);
+        // Slowly, because December's hotpatch would replace the fix if the clock overshot by two weeks.
+        fleet.advance(Instant.parse("2026-11-25T17:50:00Z"), Duration.ofSeconds(5), LICENSING, PATCH);
         start();
         runUntil(() -> has(fleet.get(PATCH, "/status"), "{'installed': [{'kb': '%s', 'machines': 7}]}".formatted(FIX)));
 

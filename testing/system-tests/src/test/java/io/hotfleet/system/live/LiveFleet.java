@@ -88,6 +88,12 @@ record LiveFleet(LiveStack stack, String name) {
     /// Runs the clocks of some services up to a time, more slowly the closer they get, and stops them there. On a
     /// loaded machine a clock may stop well after it.
     void advance(Instant to, String... services) {
+        advance(to, APPROACH, services);
+    }
+
+    /// @param approach the real time in which a clock would arrive at its present pace. A call that takes twice as long
+    ///     lets the clock overshoot by the distance that was left
+    void advance(Instant to, Duration approach, String... services) {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(3))
                 .pollDelay(Duration.ZERO)
@@ -99,7 +105,7 @@ record LiveFleet(LiveStack stack, String name) {
                         Duration left = Duration.between(now(service), to);
                         pace(
                                 service,
-                                left.isPositive() ? Math.clamp(left.dividedBy(APPROACH), FACTOR_MIN, FACTOR_MAX) : 0);
+                                left.isPositive() ? Math.clamp(left.dividedBy(approach), FACTOR_MIN, FACTOR_MAX) : 0);
                         arrived &= !left.isPositive();
                     }
                     return arrived;
