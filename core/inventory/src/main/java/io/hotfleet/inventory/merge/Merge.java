@@ -465,12 +465,18 @@ public final class Merge {
         return name;
     }
 
-    /// The Windows machines whose rows the user has left out.
+    /// The Windows machines whose rows the user has left out, and those of tables whose system is not supported.
     private List<String> skipped() {
         return unjudged.beside(machines.keySet()).stream()
-                .filter(row -> row.cause().code() == DiagnosticCode.ROWS_LEFT_OUT)
+                .filter(row -> row.cause().code() == DiagnosticCode.ROWS_LEFT_OUT || isUnsupportedInTable(row))
                 .map(LeftOut::machine)
                 .toList();
+    }
+
+    private boolean isUnsupportedInTable(LeftOut row) {
+        return row.cause().code() == DiagnosticCode.PRODUCT_UNSUPPORTED
+                && files.stream()
+                        .anyMatch(file -> file.kind == InventoryFile.Kind.TABLE && file.leftOut.containsKey(row.machine()));
     }
 
     private Assumptions assumptionsFor(List<Cluster> clusters) {

@@ -8,6 +8,8 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The first machines of a fleet, as the mapping shows them.
 final class FirstServers {
@@ -15,7 +17,9 @@ final class FirstServers {
 
     private FirstServers() {}
 
-    static List<Server> of(Fleet fleet) {
+    /// @param fleet of the tables alone, in which a window without a zone is in UTC
+    /// @param result the same with the fleet's zone; null if that is not settled yet
+    static List<Server> of(Fleet fleet, @Nullable Fleet result) {
         Policy policy = fleet.policy();
         return fleet.machines().stream()
                 .limit(SERVERS_MAX)
@@ -23,10 +27,22 @@ final class FirstServers {
                         machine.name(),
                         system(machine.facts()),
                         group(policy, machine),
-                        machine.window() == null ? "" : machine.window().text(),
+                        window(machine, result),
                         Objects.toString(machine.cluster(), ""),
                         host(policy, machine)))
                 .toList();
+    }
+
+    private static String window(Machine machine, @Nullable Fleet result) {
+        if (machine.window() == null) {
+            return "";
+        }
+        return Stream.ofNullable(result)
+                .flatMap(settled -> settled.machines().stream())
+                .filter(same -> same.name().equals(machine.name()) && same.window() != null)
+                .map(same -> same.window().text())
+                .findFirst()
+                .orElseGet(() -> machine.window().text().replaceFirst(" UTC$", ""));
     }
 
     private static String system(Facts facts) {

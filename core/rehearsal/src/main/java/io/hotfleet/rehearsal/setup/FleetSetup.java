@@ -302,7 +302,7 @@ public record FleetSetup(
                 result == null ? List.of() : ServiceAnswers.withoutWitness(result),
                 problemMessage,
                 scheduled == null ? Map.of() : reading.spellings(scheduled.order()),
-                reading.mapping(tables),
+                reading.mapping(tables, written == null ? null : written.fleet()),
                 scheduled == null
                         ? List.of()
                         : scheduled.withoutWindow().stream().limit(NAMES_MAX).toList(),

@@ -208,7 +208,8 @@ final class TableReading {
     }
 
     /// @param fleet null if the tables cannot be read
-    TableMapping mapping(@Nullable Fleet fleet) {
+    /// @param result the same with its fleet file; null while points are open
+    TableMapping mapping(@Nullable Fleet fleet, @Nullable Fleet result) {
 
         Map<String, RowOutcomes> outcomes =
                 fleet == null ? Map.of() : fleet.provenance().rows();
@@ -224,7 +225,8 @@ final class TableReading {
             }
             shown.add(mapped.build());
         }
-        return new TableMapping(shown, fleet == null ? List.of() : FirstServers.of(fleet), guesses, unreadSheets);
+        List<TableMapping.Server> first = fleet == null ? List.of() : FirstServers.of(fleet, result);
+        return new TableMapping(shown, first, guesses, unreadSheets);
     }
 
     /// The patch groups that are not left out, each with the number of its rows.
