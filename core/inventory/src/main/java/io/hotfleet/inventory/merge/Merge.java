@@ -476,7 +476,8 @@ public final class Merge {
     private boolean isUnsupportedInTable(LeftOut row) {
         return row.cause().code() == DiagnosticCode.PRODUCT_UNSUPPORTED
                 && files.stream()
-                        .anyMatch(file -> file.kind == InventoryFile.Kind.TABLE && file.leftOut.containsKey(row.machine()));
+                        .anyMatch(file ->
+                                file.kind == InventoryFile.Kind.TABLE && file.leftOut.containsKey(row.machine()));
     }
 
     private Assumptions assumptionsFor(List<Cluster> clusters) {

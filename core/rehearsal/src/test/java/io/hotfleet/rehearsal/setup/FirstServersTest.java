@@ -25,7 +25,8 @@ class FirstServersTest {
 
     @Test
     void windowHasNoZoneWhilePointsAreOpen() {
-        SetupProposal proposal = Setups.propose(Setups.in("Europe/Berlin"), TABLE + "ca,Windows Server 2025 Standard,\n");
+        SetupProposal proposal =
+                Setups.propose(Setups.in("Europe/Berlin"), TABLE + "ca,Windows Server 2025 Standard,\n");
 
         assertThat(proposal.fleetFile()).isNull();
         assertThat(proposal.mapping().servers()).extracting(Server::window).containsOnly("saturday 22:00 6h", "");

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,8 +71,17 @@ class GuidedFleetTest {
         assertThat(api.get(FLEET + "/policy")).isEqualTo(policy);
         // patch-service fetches the new entitlements in the background.
         await().atMost(Duration.ofMinutes(2)).until(() -> !hotpatched().isEmpty());
-        assertThat(hotpatched())
+        // These two nodes need the vote of their unknown witness, so they do not restart for the baseline.
+        List<String> awaitingWitness = List.of("LDSFS01", "LDSFS02");
+        assertThat(api.get(FLEET + "/plan?month=" + nextBaseline())
+                        .path("machines")
+                        .valueStream()
+                        .filter(entry ->
+                                awaitingWitness.contains(entry.path("name").asText()))
+                        .map(entry -> entry.path("held").asText()))
                 .isNotEmpty()
+                .allMatch(reason -> reason.toLowerCase(Locale.ROOT).contains("witness"));
+        assertThat(Stream.concat(hotpatched().stream(), awaitingWitness.stream()))
                 .containsExactlyInAnyOrderElementsOf(
                         api.get(FLEET + "/inventory?limit=1000&product=windows-server-2025")
                                 .findValuesAsText("machine"));
@@ -130,10 +140,10 @@ class GuidedFleetTest {
         assertThat(missing(page)).containsExactly("agents", "witnesses", "recipient", "imports", "resume");
 
         page.click("#witnesses a");
-        page.click("a:has-text('Record the witness')");
+        follow(page, "Set witness: files");
         page.selectOption("[name=witness]", "cloud");
         press(page, "Preview");
-        assertThat(page.innerText("#changes")).contains("files", "Witness: cloud");
+        assertThat(page.innerText("#changes")).contains("files · Witness", "cloud");
         press(page, "Save");
         assertThat(checklist(page)).containsExactly("agents", "recipient", "imports", "resume");
 
@@ -195,11 +205,7 @@ class GuidedFleetTest {
 
     /// Until an agent reports, only the next baseline shows that a server is on the hotpatch track.
     private List<String> hotpatched() {
-        YearMonth baseline = Stream.iterate(YearMonth.now(ZoneOffset.UTC).plusMonths(1), month -> month.plusMonths(1))
-                .filter(month -> month.getMonthValue() % 3 == 1)
-                .findFirst()
-                .orElseThrow();
-        String month = baseline.plusMonths(1).toString();
+        String month = nextBaseline().plusMonths(1).toString();
         return api.get(FLEET + "/plan?month=" + month)
                 .path("machines")
                 .valueStream()
@@ -214,5 +220,12 @@ class GuidedFleetTest {
         return page.locator("#missing li").all().stream()
                 .map(item -> item.getAttribute("id"))
                 .toList();
+    }
+
+    private static YearMonth nextBaseline() {
+        return Stream.iterate(YearMonth.now(ZoneOffset.UTC).plusMonths(1), month -> month.plusMonths(1))
+                .filter(month -> month.getMonthValue() % 3 == 1)
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -118,13 +118,11 @@ class SetupAndChoresTest {
         String inFleetsZone = "\\d\\d:\\d\\d (P[SD]T|CES?T|MES?Z)";
         assertThat(run("report", fleet)).containsPattern(inFleetsZone).doesNotContain("UTC");
         page.navigate("/fleets/" + fleet + "/report");
-        assertThat(page.locator("main > p").nth(1).innerText())
-                .containsPattern(inFleetsZone)
-                .doesNotContain("UTC");
+        assertThat(page.innerText("main")).containsPattern(inFleetsZone).doesNotContain("UTC");
     }
 
     @Test
-    void choresAreExportedAndTheOldWorkbookAsksBeforeItRevertsThem(Visitor visitor, @TempDir Path folder)
+    void choresAreExportedAndTheOldWorkbookShowsWhatItWouldRevert(Visitor visitor, @TempDir Path folder)
             throws IOException {
         String file = folder.resolve("fleet.yaml").toString();
         run("init", file, "--fleet=chores", "--zone=Europe/Berlin", "--from", WORKBOOK.toString());
@@ -145,8 +143,9 @@ class SetupAndChoresTest {
 
         follow(page, "Apply fleet files");
         page.setInputFiles("[name=files]", WORKBOOK);
-        assertThat(page.innerText("#risks"))
-                .contains("were retired, and come back: SHOP3", "Maintenance window (DBCL, SHOP1)");
+        assertThat(page.innerText("#changes")).contains("SHOP3", "DBCL · Maintenance window", "SHOP1 · Ring");
+        page.check("#prune");
+        assertThat(page.innerText("#risks")).contains("AD5");
         assertThat(visitor.barriers(page, "risks")).isEmpty();
         page.evaluate("document.getElementById('setup').noValidate = true");
         step(page, "apply");
@@ -193,10 +192,10 @@ class SetupAndChoresTest {
 
         page.navigate("/fleets/exempt/machines?column=STATUS");
         assertThat(page.innerText("tbody")).contains("Nur kumulativ");
-        for (String path : List.of("machines?column=STATUS", "machines/erp", "work")) {
+        for (String path : List.of("machines?column=STATUS", "machines/erp", "summary")) {
             page.navigate("/fleets/exempt/" + path);
             // The work list shares its page with the fleet's counts.
-            String advice = path.equals("work") ? ":is(#work, #eligibility)" : "main";
+            String advice = path.equals("summary") ? ":is(#work, #eligibility)" : "main";
             assertThat(page.locator(advice + " .BLOCKED").count()).as(path).isZero();
             assertThat(page.innerText("main")).as(path).doesNotContain("VBS");
         }
@@ -260,7 +259,8 @@ class SetupAndChoresTest {
             assertThat(page.innerText("tr:has(:text-is('b1')):not(.nights *, :has(:text-is('a1')))"))
                     .as(path)
                     .contains("2 B");
-            assertThat(page.innerText("main")).as(path).doesNotContain("b2");
+            // The report names the row that is left out in a sentence, but not among its servers.
+            assertThat(page.locator("main table").allInnerTexts()).as(path).noneMatch(text -> text.contains("b2"));
         }
         Path export = Files.writeString(folder.resolve("fleet.yaml"), run("fleet", "export", "asked"));
         assertThat(run("apply", export.toString())).contains("is unchanged");
@@ -272,24 +272,28 @@ class SetupAndChoresTest {
     void questionThatTheCommandLeftOpenIsListedUntilAnUploadAnswersIt(Visitor visitor, @TempDir Path folder)
             throws IOException {
         Path table = Files.writeString(folder.resolve("servers.csv"), """
-                Server,OS,Maintenance window,Remarks
-                a1,Win2019,Sat 20:00-04:00 UTC,Partner of a2
-                a2,Win2019,Sat 20:00-04:00 UTC,
-                b1,Win2019,Sat 20:00-04:00 UTC,
+                Server,OS,Maintenance window,Reboot setting
+                a1,Win2019,Sat 20:00-04:00 UTC,IfRequired
+                a2,Win2019,Sat 20:00-04:00 UTC,IfRequired
+                b1,Win2019,Sat 20:00-04:00 UTC,Never
                 """);
+        // An open question would keep the command from creating the fleet.
+        Path first = Files.writeString(
+                folder.resolve("first.csv"), "Server,OS,Maintenance window\na1,Win2019,Sat 20:00-04:00 UTC\n");
+        run("apply", "--fleet=open", first.toString());
         run("apply", "--fleet=open", table.toString());
         Page page = visitor.signedIn("operator", new NewContextOptions());
         page.navigate("/fleets/open/setup");
-        assertThat(page.innerText("#column-questions")).contains("a1 + a2");
+        assertThat(page.innerText("#column-questions")).contains("Reboot setting", "Never");
 
         assertThat(SetupSteps.uploadAgain(page, "open", table)).isEqualTo("table");
         step(page, "preview");
         step(page, "apply");
         page.waitForURL("**/fleets/open");
 
-        assertThat(api.get("fleets/open/groups").at("/items/0/machines").toString())
-                .contains("a1", "a2");
-        assertThat(api.get("fleets/open/plan").path("warnings").toString()).doesNotContain("partnerNotes");
+        page.navigate("/fleets/open/setup");
+        assertThat(page.locator("#column-questions").count()).isZero();
+        assertThat(run("fleet", "export", "open")).contains("Reboot setting");
     }
 
     private void addController(Page page, Visitor visitor) {
