@@ -8,7 +8,6 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The first machines of a fleet, as the mapping shows them.
@@ -37,8 +36,8 @@ final class FirstServers {
         if (machine.window() == null) {
             return "";
         }
-        return Stream.ofNullable(result)
-                .flatMap(settled -> settled.machines().stream())
+        List<Machine> settled = result == null ? List.of() : result.machines();
+        return settled.stream()
                 .filter(same -> same.name().equals(machine.name()) && same.window() != null)
                 .map(same -> same.window().text())
                 .findFirst()
