@@ -40,7 +40,7 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                 Words.count(count(one -> one.state() == MonthlyState.UNKNOWN))));
         if (!report.leftOut().isEmpty()) {
             sentences.add(tr(
-                    "These figures omit %s servers that the fleet's tables list and leave out. Their state is unknown: %s.",
+                    "Servers that the fleet's tables list but that are not in the fleet: %s. These figures omit them, and their state is unknown: %s.",
                     Words.count(report.leftOut().size()), Words.names(report.leftOut(), 10)));
         }
         sentences.add(tr("The report covers %s to %s.", time(report.from()), time(report.to())) + " "
