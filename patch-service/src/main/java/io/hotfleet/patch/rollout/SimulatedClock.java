@@ -8,6 +8,7 @@ import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.PauseTables;
 import io.hotfleet.patch.planner.store.RequestTables;
+import io.hotfleet.patch.planner.store.RunningScripts;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.round.NextChange;
@@ -44,7 +45,7 @@ record SimulatedClock(LiveTransaction in) {
         long minute = in.minute();
         Row work = in.sql().rows(WORK, in.fleet(), (int) minute).iterator().next();
         boolean settled = Minutes.of(reportedUntil) >= minute && in.row().clock() > minute && !work.getBoolean(3);
-        if (!settled || isAboutToOpen()) {
+        if (!settled || isAboutToOpen() || new RunningScripts(in.sql(), in.fleet()).areAwaited()) {
             return new Target(minute, false);
         }
         ClockSkip skip = situation(work);

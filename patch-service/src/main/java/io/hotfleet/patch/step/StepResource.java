@@ -3,6 +3,7 @@ package io.hotfleet.patch.step;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.Refusals;
+import io.hotfleet.patch.planner.store.RunningScripts;
 import io.hotfleet.patch.planner.store.StepRunTables;
 import io.hotfleet.planner.machine.StepAnswer;
 import io.hotfleet.planner.machine.StepRun;
@@ -100,8 +101,10 @@ class StepResource {
             @PathParam("step") String step,
             @RestQuery @DefaultValue("10") @Min(1) @Max(ITEMS_MAX) int limit) {
         requireStep(step);
-        List<StepItems.Item> items =
-                Refusals.translating(() -> fleets.beside(fleet, in -> new StepItems(in, step).fetch(limit)));
+        List<StepItems.Item> items = Refusals.translating(() -> fleets.beside(fleet, in -> {
+            new RunningScripts(in.sql(), in.fleet()).noteFetch(step);
+            return new StepItems(in, step).fetch(limit);
+        }));
         return new FetchedItems(items.stream().map(StepItem::of).toList());
     }
 

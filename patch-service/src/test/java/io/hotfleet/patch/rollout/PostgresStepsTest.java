@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.leadership.Terms;
 import io.hotfleet.patch.step.StepCleaner;
 import io.hotfleet.patch.testing.Api;
@@ -21,6 +23,8 @@ import io.hotfleet.planner.model.StepRoutes;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.step.StepItems;
+import io.hotfleet.postgres.Database;
+import io.hotfleet.rest.FleetId;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.enterprise.inject.spi.CDI;
 import java.time.Instant;
@@ -192,6 +196,58 @@ class PostgresStepsTest extends StepContract {
 
         assertThat(StepHistories.trace(seed, this::create))
                 .isEqualTo(StepHistories.trace(seed, MemoryFleetUnderTest::hurrying));
+    }
+
+    @Test
+    void aSimulationAnswersOnlyTheStepsThatNoScriptAsksFor() {
+        start();
+        sql("update live_fleet set simulated = true where fleet in (select fleet from fleet where id = $1)");
+        assertThat(fleet.steps().fetch("snapshot", 10)).isEmpty();
+
+        pass(1);
+        pass(5);
+
+        assertThat(fleet.feed()).extracting(Command::machine).containsExactly(1);
+        answer("snapshot", "erp", FAILED);
+        assertThat(Api.get(path("/machines/erp/steps")).get("items").findValuesAsText("result"))
+                .containsExactlyInAnyOrder("done", "failed");
+        assertThat(fleet.feed()).extracting(Command::machine).containsExactly(1);
+    }
+
+    @Test
+    void aSimulatedClockWaitsOnlyWhileTheScriptOfAnOfferedStepIsRunning() {
+        start();
+        sql("update live_fleet set simulated = true where fleet in (select fleet from fleet where id = $1)");
+        pass(0);
+        assertThat(mayClockJump()).isTrue();
+
+        find("backup", "erp");
+        assertThat(mayClockJump()).isFalse();
+
+        sql("""
+                update step_script set fetched = fetched - interval '2 minutes'
+                where fleet in (select fleet from fleet where id = $1)""");
+        assertThat(mayClockJump()).isTrue();
+    }
+
+    private boolean mayClockJump() {
+        return CDI.current()
+                .select(LiveFleets.class)
+                .get()
+                .read(
+                        new FleetId(fleetName()),
+                        in -> new SimulatedClock(in)
+                                        .target(Minutes.instant(in.minute()))
+                                        .minute()
+                                > in.minute());
+    }
+
+    private void sql(String statement) {
+        CDI.current().select(Database.class).get().inTransaction(sql -> sql.rows(statement, fleetName()));
+    }
+
+    private String fleetName() {
+        return rest.steps().driver().id();
     }
 
     private String path(String below) {

@@ -45,7 +45,7 @@ public final class MemorySteps implements StepStore {
     }
 
     @Override
-    public boolean isSimulated() {
+    public boolean isSimulated(String step) {
         return isSimulated;
     }
 

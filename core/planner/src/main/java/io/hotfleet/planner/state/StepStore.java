@@ -8,8 +8,9 @@ import org.jspecify.annotations.NullMarked;
 /// The steps of a live fleet. Scripts fetch and answer them beside the rounds, so whoever changes one locks it first.
 @NullMarked
 public interface StepStore extends StepReader {
-    /// Whether a step that no script has fetched counts as done after its usual time.
-    boolean isSimulated();
+    /// Whether a step that no script has fetched counts as done after its usual time. That is so only in a simulation,
+    /// and only while no script asks for this step.
+    boolean isSimulated(String step);
 
     boolean hasActive();
 

@@ -23,6 +23,7 @@ import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +34,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /// Keeps the commands of one round from their agents until their steps are done. An instance serves one round, which
 /// calls it in this order:
@@ -66,7 +66,7 @@ public final class StepGate {
     /// By machine, the update of a restart that has ended undelivered.
     private final Map<Integer, String> undelivered = new TreeMap<>();
 
-    private @Nullable Boolean isSimulated;
+    private final Map<String, Boolean> simulatedSteps = new HashMap<>();
 
     public StepGate(LiveContext in, WorkingSet units, NearbyUnits nearby) {
         this.in = in;
@@ -163,10 +163,7 @@ public final class StepGate {
     }
 
     private boolean isAssumed(StepRun run) {
-        if (isSimulated == null) {
-            isSimulated = store.isSimulated();
-        }
-        return isSimulated && !run.isFetched();
+        return !run.isFetched() && simulatedSteps.computeIfAbsent(run.offer().step(), store::isSimulated);
     }
 
     /// Whether the unit's step has got an answer. That may have arrived after [#wakeAnswered].

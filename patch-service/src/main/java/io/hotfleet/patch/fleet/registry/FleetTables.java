@@ -58,6 +58,7 @@ public final class FleetTables {
             "requested_machine",
             "slot",
             "step_run",
+            "step_script",
             "approval",
             "fleet_record",
             "monthly_report",

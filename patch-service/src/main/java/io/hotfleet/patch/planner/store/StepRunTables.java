@@ -58,7 +58,6 @@ public record StepRunTables(Transaction transaction, int fleet) implements StepS
               or exists (select from step_run where fleet = $1 and step = $2 and %s)""".formatted(IS_ACTIVE);
     private static final String ANSWERED =
             "select machine from step_run where fleet = $1 and state = 'OFFERED' and before_result is not null";
-    private static final String IS_SIMULATED = "select from live_fleet where fleet = $1 and simulated";
     private static final String CHANGE_ALL =
             "update step_run set changed = true where fleet = $1 and not changed and " + IS_ACTIVE;
     private static final String CHANGE = CHANGE_ALL + " and machine = $2 and delivered <> 0";
@@ -128,8 +127,8 @@ public record StepRunTables(Transaction transaction, int fleet) implements StepS
     }
 
     @Override
-    public boolean isSimulated() {
-        return transaction.rows(IS_SIMULATED, fleet).size() > 0;
+    public boolean isSimulated(String step) {
+        return new RunningScripts(transaction, fleet).isSimulated(step);
     }
 
     @Override
