@@ -28,7 +28,7 @@ final class InterruptionMarks {
     }
 
     static Marks afterScript(Marks marks, Command answered, NodeReport result) {
-        return Interruption.changing(marks, one -> {
+        return Interruption.changing(marks.without(Mark.Kind.RECONNECT_WITHDRAWN), one -> {
             if (!isCuredFrom(one, answered.at())) {
                 return one;
             }

@@ -34,7 +34,7 @@ public record Command(
     private static final int SECONDS_A_MINUTE = 60;
 
     /// How long a reconnect script and the checks after it may take.
-    private static final int RECONNECT_MINUTES = 20;
+    public static final int RECONNECT_MINUTES = 20;
 
     public Command(
             long id,

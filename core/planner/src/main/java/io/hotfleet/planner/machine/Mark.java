@@ -115,6 +115,8 @@ public sealed interface Mark
         MISSED_WINDOW(MarkEnd.NEXT_UPDATE),
         /// The window closed on the installation that was commanded at this time, and the agent had not begun it.
         UNANSWERED(MarkEnd.ANSWER, MarkEnd.NEXT_UPDATE),
+        /// The command to reconnect from this time was withdrawn. Its script may be running, so the partners wait.
+        RECONNECT_WITHDRAWN(MarkEnd.REPORT, MarkEnd.REVIEW),
         /// The post-script has been failing since this time, after the update.
         POST_SCRIPT_FAILED(MarkEnd.PASSED_CHECK),
         /// The same for the health script or the check of clustered roles.

@@ -57,6 +57,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
             | bit(Kind.SUCCESSOR)
             | bit(Kind.MISSED_WINDOW)
             | bit(Kind.UNANSWERED)
+            | bit(Kind.RECONNECT_WITHDRAWN)
             | bit(Kind.ON_HOLD)
             | bit(Kind.WINDOW_HELD)
             | bit(Kind.CUMULATIVE_CHOSEN)
@@ -404,6 +405,8 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                         when event.kind() == Kind.POST_SCRIPT_FAILED || event.kind() == Kind.CHECK_FAILED ->
                             checkCountsFrom(event);
                         case Event event when event.kind() == Kind.LEAVING_CLUSTER -> event.at() + REJOIN_MINUTES;
+                        case Event event
+                        when event.kind() == Kind.RECONNECT_WITHDRAWN -> event.at() + Command.RECONNECT_MINUTES;
                         case Event event when event.kind() == Kind.SUPERSEDED -> event.at() + SUPERSEDED_MINUTES;
                         case Event event
                         when event.kind() == Kind.OUTAGE ->
@@ -485,6 +488,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                             OUTAGE,
                             MISSED_WINDOW,
                             UNANSWERED,
+                            RECONNECT_WITHDRAWN,
                             POST_SCRIPT_FAILED,
                             CHECK_FAILED,
                             STILL_FAILING,

@@ -31,7 +31,7 @@ import org.jspecify.annotations.NullMarked;
 ///    reconnected. A lower server that is down, has no script or is overdue delays nobody.
 /// 2. The script then comes before the server's other work, and needs no window and no end of a freeze. If the server's
 ///    own restart can begin at once, that does instead.
-/// 3. Members of a cluster or group take turns.
+/// 3. Members of a cluster or group take turns. A withdrawn command keeps its turn while its script may be running.
 /// 4. A hold or the fleet's pause withholds the command, which stays owed.
 @NullMarked
 public record Reconnections(RestartRules rules) {
@@ -43,6 +43,11 @@ public record Reconnections(RestartRules rules) {
 
     public static boolean canRunScript(Marks marks) {
         return marks.first(Mark.ReconnectScript.class) != null && !marks.isReportOnly();
+    }
+
+    /// An agent does not say that it has begun, so the script of a withdrawn command may be running all the same.
+    public static boolean mayStillRun(Node server, long commandedAt, long minute) {
+        return server.online() && minute < commandedAt + Command.RECONNECT_MINUTES;
     }
 
     /// Step 1; empty if nothing is awaited, or the server has nothing to wait for. All its interruptions wait together,
@@ -124,7 +129,7 @@ public record Reconnections(RestartRules rules) {
                 if (restartsInstead(usual, unit, node)) {
                     return usual;
                 }
-                wait = busyPartner(node.machine(), minute);
+                wait = busyNode(unit, node).or(() -> busyPartner(node.machine(), minute));
                 if (wait.isEmpty()) {
                     return new Act(Command.reconnect(node.machine(), minute), 0, 0);
                 }
@@ -184,8 +189,16 @@ public record Reconnections(RestartRules rules) {
                 && !node.marks().has(Mark.Kind.UNANSWERED);
     }
 
-    /// The script may restart the application, so its service must be able to spare it. The nodes of a cluster take
-    /// turns because their unit has only one command.
+    /// The nodes of a cluster take turns because their unit has only one command, until that is withdrawn.
+    private static Optional<Message> busyNode(UnitSnapshot unit, Node own) {
+        return unit.nodes().stream()
+                .filter(node -> node.machine() != own.machine() && node.marks().has(Mark.Kind.RECONNECT_WITHDRAWN))
+                .findFirst()
+                .map(node -> InterruptionText.PARTNER_RECONNECTS.of(
+                        unit.unit().member(node.machine()).name(), unit.unit().name()));
+    }
+
+    /// The script may restart the application, so its service must be able to spare it.
     private Optional<Message> busyPartner(int machine, long minute) {
         for (Service service : rules.related().dependencies().serviceMap().servicesOf(machine)) {
             List<Place> busy = service.members().stream()
@@ -200,6 +213,9 @@ public record Reconnections(RestartRules rules) {
 
     private boolean isBrieflyAway(Place partner, long minute) {
         UnitSnapshot unit = unit(partner);
+        if (unit.node(partner.machine()).marks().has(Mark.Kind.RECONNECT_WITHDRAWN)) {
+            return true;
+        }
         Command open = unit.state().open();
         return open != null
                 && open.machine() == partner.machine()

@@ -225,8 +225,23 @@ final class InterruptionWatch {
         return Reconnections.canRunScript(server.marks()) ? State.OWED : State.LEFT;
     }
 
+    /// Ends the turns of withdrawn commands whose scripts cannot be running any more.
+    private void endWithdrawnTurns() {
+        SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
+        for (UnitSnapshot unit : inHand.snapshots()) {
+            for (Node node : unit.hasMarks() ? unit.nodes() : List.<Node>of()) {
+                Mark.Event withdrawn = node.marks().first(Mark.Kind.RECONNECT_WITHDRAWN);
+                if (withdrawn != null && !Reconnections.mayStillRun(node, withdrawn.at(), in.minute())) {
+                    changes.put(node.machine(), marks -> marks.without(Mark.Kind.RECONNECT_WITHDRAWN));
+                }
+            }
+        }
+        units.changeMarks(changes);
+    }
+
     /// Moves on the marks of the units in hand.
     void review(Reconnections rules) {
+        endWithdrawnTurns();
         SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
         for (UnitSnapshot unit : inHand.snapshots()) {
             for (Node node : unit.hasMarks() ? unit.nodes() : List.<Node>of()) {

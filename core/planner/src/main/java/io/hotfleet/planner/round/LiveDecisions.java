@@ -538,6 +538,9 @@ final class LiveDecisions {
                 Mark mark = new Mark.Event(Mark.Kind.UNANSWERED, null, open.at(), false);
                 unanswered.put(node, node.marks().with(mark));
             }
+            if (open.reconnects() && Reconnections.mayStillRun(node, open.at(), minute)) {
+                unanswered.put(node, node.marks().with(Mark.Kind.RECONNECT_WITHDRAWN, null, open.at()));
+            }
             units.put(unit.withdrawn(minute));
         }
         unanswered.save();

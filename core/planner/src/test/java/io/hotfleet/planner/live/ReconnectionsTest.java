@@ -3,18 +3,23 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.InterruptionChecks;
+import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Interruption.State;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.restart.FleetHold;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What happens to interrupted servers once the needed one is back.
 class ReconnectionsTest extends ApplicationStory {
@@ -186,6 +191,46 @@ class ReconnectionsTest extends ApplicationStory {
         withScripts("app-1", "app-2");
 
         assertThat(work()).containsExactly(DATABASE, APP, "app-2 reconnect");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"group", "cluster"})
+    void partnerWaitsForTheResultOfAWithdrawnCommand(String kind) {
+        Command withdrawn = withdrawFirstOfTwo(kind);
+        assertThat(open()).isEmpty();
+
+        answer(withdrawn, Outcome.RECONNECTED, null, null);
+        settle();
+
+        assertThat(open()).containsExactly("app-2 reconnect");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"group", "cluster"})
+    void partnerWaitsForAWithdrawnCommandOnlyAsLongAsItsScriptMayRun(String kind) {
+        long commandedAt = withdrawFirstOfTwo(kind).at();
+
+        settle(Duration.ofMinutes(commandedAt + 19 - Minutes.of(now)));
+        assertThat(open()).isEmpty();
+
+        settle(Duration.ofMinutes(1));
+        assertThat(open()).containsExactly("app-2 reconnect");
+    }
+
+    private Command withdrawFirstOfTwo(String kind) {
+        createDatabase();
+        if (kind.equals("group")) {
+            group("app", 2);
+        } else {
+            cluster("app", 2);
+        }
+        needs(names("app", 2), "db-1");
+        withScripts("app-1", "app-2");
+        complete("db-1");
+        Command first = command("app-1");
+        fleet.hold(new FleetHold("repair", null, null, null, "test", now, null, "app-1"));
+        settle(Duration.ofMinutes(1));
+        return first;
     }
 
     @Test

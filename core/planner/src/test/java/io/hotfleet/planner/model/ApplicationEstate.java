@@ -43,6 +43,9 @@ final class ApplicationEstate {
         /// Its application has lost a connection, and only a script or a restart repairs that.
         boolean isBroken;
 
+        /// Its script has failed since its last restart. Hotfleet cannot know whether the application works anyway.
+        boolean hasFailedScript;
+
         /// A restart has interrupted it since its script last ran.
         boolean wasInterrupted;
 
@@ -148,6 +151,11 @@ final class ApplicationEstate {
             }
         }
         return found;
+    }
+
+    boolean isInterruptedNow(Server server) {
+        return interruptedBy(servers.stream().filter(other -> other.restarts).toList())
+                .contains(server);
     }
 
     List<Server> downWith(Server restarting) {

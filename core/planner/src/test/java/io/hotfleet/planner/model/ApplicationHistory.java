@@ -287,6 +287,7 @@ public final class ApplicationHistory {
         }
         if (job.command.reconnects()) {
             server.isBroken &= server.scriptFails || !estate.canConnect(server);
+            server.hasFailedScript = server.scriptFails;
             estate.interruptedBy(List.of(server)).forEach(above -> above.wasInterrupted = true);
             end(server, server.scriptFails ? Outcome.NOT_RECONNECTED : Outcome.RECONNECTED);
         } else if (!job.command.restart()) {
@@ -317,6 +318,7 @@ public final class ApplicationHistory {
     private void boot(Server server) {
         estate.downWith(server).forEach(down -> down.restarts = false);
         server.isBroken &= !estate.canConnect(server);
+        server.hasFailedScript = false;
         report(server, null, Outcome.ONLINE);
         end(server, Outcome.RESTARTED);
     }
@@ -378,7 +380,7 @@ public final class ApplicationHistory {
         check(server.hasScript && server.wasInterrupted, "only an interrupted server runs its script, once", server);
         check(!server.isHeld && !isPaused, "a hold or pause withholds a reconnection", server);
         // A needed server may go down just after the command was given.
-        server.wasInterrupted = !estate.canConnect(server);
+        server.wasInterrupted = !estate.canConnect(server) || estate.isInterruptedNow(server);
         for (Server partner : server.tier.servers()) {
             if (partner != server) {
                 coverage.judged(Rule.RECONNECTION_IN_TURN);
@@ -408,7 +410,10 @@ public final class ApplicationHistory {
         for (Server server : estate.servers) {
             check(server.has.equals(server.due), "every server gets its update", server);
             check(!server.isBroken || server.scriptFails, "every owed reconnection runs", server);
-            check(server.isBroken || !named.contains(server.name), "a working application is no problem", server);
+            check(
+                    server.isBroken || server.hasFailedScript || !named.contains(server.name),
+                    "a working application is no problem",
+                    server);
             if (server.isBroken) {
                 coverage.judged(Rule.FAILED_RECONNECTION);
                 check(named.contains(server.name), "a failed reconnection is a problem", server);

@@ -78,6 +78,7 @@ class NodeCodecTest extends LiveTest {
         CUMULATIVE_CHOSEN 8 false KB2
         CUMULATIVE_EXPEDITED 8 false KB2
         UNANSWERED 8 false KB2
+        RECONNECT_WITHDRAWN 8 false -
         FOUND_GONE 8 false KB2
         UNDONE 8 false KB2
         UNINSTALLED 8 false KB2
@@ -157,6 +158,7 @@ class NodeCodecTest extends LiveTest {
                     new Event(Kind.CUMULATIVE_CHOSEN, "KB2", 8, false),
                     new Event(Kind.CUMULATIVE_EXPEDITED, "KB2", 8, false),
                     new Event(Kind.UNANSWERED, "KB2", 8, false),
+                    new Event(Kind.RECONNECT_WITHDRAWN, null, 8, false),
                     new Event(Kind.FOUND_GONE, "KB2", 8, false),
                     new Event(Kind.UNDONE, "KB2", 8, false),
                     new Event(Kind.UNINSTALLED, "KB2", 8, false),
