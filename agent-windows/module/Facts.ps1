@@ -7,6 +7,13 @@ function Read-MachineReport {
         (Get-ItemProperty -Path $path -Name $name -ErrorAction SilentlyContinue).$name
     }
 
+    # Only a read-only controller has the capability LDAP_CAP_ACTIVE_DIRECTORY_PARTIAL_SECRETS_OID ([MS-ADTS] 3.1.1.3.4.3).
+    function Test-ReadOnlyController {
+        $capabilities = @((New-Object DirectoryServices.DirectoryEntry 'LDAP://localhost/RootDSE').Properties['supportedCapabilities'])
+        if ('1.2.840.113556.1.4.800' -notin $capabilities) { throw 'Active Directory does not answer on this controller.' }
+        '1.2.840.113556.1.4.1920' -in $capabilities
+    }
+
     # Only the machine's identity and its version of Windows are essential. A fact that is omitted stays unknown.
     function Add-OptionalFact([string] $fact, [scriptblock] $query) {
         try { $facts[$fact] = & $query } catch { Write-Warning "${env:COMPUTERNAME}: the fact '$fact' cannot be read, and stays unknown: $_" }

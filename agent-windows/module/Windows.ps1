@@ -59,13 +59,6 @@ function Format-Failure([Management.Automation.ErrorRecord] $Failure) {
     if ($code -and "$Failure" -notmatch $code) { "$Failure ($code)" } else { "$Failure" }
 }
 
-# Only a read-only controller has the capability LDAP_CAP_ACTIVE_DIRECTORY_PARTIAL_SECRETS_OID ([MS-ADTS] 3.1.1.3.4.3).
-function Test-ReadOnlyController {
-    $capabilities = @((New-Object DirectoryServices.DirectoryEntry 'LDAP://localhost/RootDSE').Properties['supportedCapabilities'])
-    if ('1.2.840.113556.1.4.800' -notin $capabilities) { throw 'Active Directory does not answer on this controller.' }
-    '1.2.840.113556.1.4.1920' -in $capabilities
-}
-
 function Get-RegistryValue([string] $Path, [string] $Name) {
     (Get-ItemProperty -Path $Path -Name $Name -ErrorAction SilentlyContinue).$Name
 }

@@ -2,6 +2,7 @@ package io.hotfleet.system.windows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +90,16 @@ class RemoteSessionTest {
     }
 
     @Test
+    void onboardingReportsTheRolesOfADomainController() throws IOException {
+        server.change(windows -> windows.put("domainRole", 4).put("isReadOnlyController", true));
+
+        assertThat(onboardingFacts("").path("roles"))
+                .extracting(JsonNode::asText)
+                .containsExactly("domain-controller", "read-only-controller");
+    }
+
+    @Test
+    @Tag("essential")
     void theScriptsHaveTheSyntaxOfWindowsPowerShell() throws IOException {
         assertThat(server.script("'%s', '%s' | ForEach-Object { & '%s/Find-Incompatibility.ps1' $_ }"
                                 .formatted(PowerShell.AGENT, folder, PowerShell.RESOURCES))
@@ -101,8 +113,12 @@ class RemoteSessionTest {
     }
 
     private String onboardingFact(String before, String fact) throws IOException {
+        return onboardingFacts(before).path(fact).asText();
+    }
+
+    private JsonNode onboardingFacts(String before) throws IOException {
         String report = server.script("%s (& '%s/onboarding.ps1' -ForAgent).Report".formatted(before, folder))
                 .succeeded();
-        return Json.parse(report).path("facts").path(fact).asText();
+        return Json.parse(report).path("facts");
     }
 }
