@@ -1,6 +1,7 @@
 package io.hotfleet.cli.command;
 
 import io.hotfleet.assessment.UnknownMachine;
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.CommandLines;
@@ -58,7 +59,12 @@ public final class CommandLineFactory {
         if (problem instanceof Failure refusal) {
             return OptionNames.in(refusal, command.getParseResult());
         }
-        // node-simulator responds to this with a client error.
+        // node-simulator responds to these with a client error.
+        if (problem instanceof InvalidInput rejected) {
+            Failure refusal =
+                    Failure.badInput(String.valueOf(rejected.getMessage())).withStatus(400);
+            return OptionNames.in(refusal, command.getParseResult());
+        }
         return problem instanceof UnknownMachine ? Failure.badInput(problem.getMessage()) : problem;
     }
 }
