@@ -4,6 +4,7 @@ import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.rehearsal.RehearsalResource.Compared;
 import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressReport.Subject;
 import io.hotfleet.rest.client.CallRefused;
@@ -63,7 +64,16 @@ public class AnswerResource {
 
     record FailuresPage(StressReport report) implements TemplateInstance {}
 
-    record Stopping(String name, Subject result) {}
+    record Stopping(String name, Subject result) {
+
+        /// The other assumptions favour the service, so only these can make it appear to stop.
+        public List<Message> missingWitnesses() {
+            return result.assumes().stream()
+                    .filter(assumption -> assumption.kind().equals("no-witness"))
+                    .map(StressReport.Assumption::message)
+                    .toList();
+        }
+    }
 
     record Nights(UpdatePlan plan, List<PatchNight> nights, List<UpdatePlan.Entry> rows) implements TemplateInstance {}
 

@@ -216,6 +216,20 @@ class UploadInBrowserTest {
     }
 
     @Test
+    void aClusterThatStopsOnlyWithoutAWitnessSaysThatNoneIsStated() {
+        byte[] yaml = """
+                fleet: unstated
+                defaults: {kb: up-to-date, window: "saturday 22:00-04:00 Europe/Berlin"}
+                clusters: [{name: sql, nodes: 2}]
+                """.getBytes(StandardCharsets.UTF_8);
+        page.navigate("/start");
+        page.setInputFiles("[name=files]", new FilePayload("fleet.yaml", "application/yaml", yaml));
+
+        assertThat(SetupSteps.answers(page)).contains("1 of 1 service");
+        assertThat(page.innerText("#answers")).contains("This assumes no witness for sql, because none is stated.");
+    }
+
+    @Test
     void machinesWithoutAWindowAreCreatedOnlyIfThatIsAccepted(Visitor visitor) {
         byte[] yaml =
                 "{fleet: direct, clusters: [{name: c, nodes: 2, kb: up-to-date}]}".getBytes(StandardCharsets.UTF_8);
