@@ -54,7 +54,7 @@ class DatabaseUrlTest {
     private static Cli.Result rehearseOnAStack(Cli cli) {
         try {
             SharedStack.up(cli, Map.of());
-            return SharedStack.rehearseOnServices(cli, CONTOSO, "--json=-", "--quiet");
+            return SharedStack.rehearseOnServices(cli, CONTOSO, "--from=2025-01", "--json=-", "--quiet");
         } finally {
             cli.run("down");
         }

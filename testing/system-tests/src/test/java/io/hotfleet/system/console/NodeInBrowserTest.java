@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
+import io.hotfleet.system.access.Api;
 import io.hotfleet.system.stack.SharedStack;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,9 @@ class NodeInBrowserTest {
 
     @BeforeAll
     static void signIn(Visitor visitor) {
+        // Other classes inject faults into the example.
+        new Api(SharedStack.url("node-simulator"), SharedStack.token(SharedStack.CLI), null)
+                .ask("DELETE", "fleets/example", null);
         page = visitor.signedIn("operator", new NewContextOptions());
         page.navigate("/simulations");
         press(page, "Run the example");

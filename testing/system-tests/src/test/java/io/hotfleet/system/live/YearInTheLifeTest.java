@@ -18,6 +18,7 @@ import java.time.Month;
 import java.time.Year;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,6 +53,9 @@ class YearInTheLifeTest {
 
     /// While machines install, ten minutes of the fleet pass in a second.
     private static final long WORKING_PACE = 600;
+
+    /// During a soak, the clock runs so fast that it would reach the end in this real time, and slows down on its way.
+    private static final Duration SOAK_APPROACH = Duration.ofSeconds(6);
 
     /// How far licensing-service's clock may be behind; far less than the day for which a list is valid.
     private static final Duration LAG_MAX = Duration.ofHours(8);
@@ -245,7 +249,6 @@ class YearInTheLifeTest {
     }
 
     private void installEverything() {
-        fleet.pace(PATCH, WORKING_PACE);
         eventually(() -> {
             Instant now = fleet.now(PATCH);
             if (fleet.now(LICENSING).isBefore(now.minus(LAG_MAX))) {
@@ -253,10 +256,21 @@ class YearInTheLifeTest {
             }
             fleet.heartbeats(List.copyOf(machines));
             carryOut(fleet.commands());
+            fleet.pace(PATCH, Math.max(WORKING_PACE, soakLeft().dividedBy(SOAK_APPROACH)));
             assertThat(installed)
                     .as(() -> "%s%n%s".formatted(items("/rollouts").getLast(), fleet.renewal()))
                     .isEqualTo(expected);
         });
+    }
+
+    private Duration soakLeft() {
+        return items("/rollouts").stream()
+                .map(rollout -> rollout.path("waitingFor"))
+                .filter(waiting -> waiting.path("code").asText().equals("SOAK") && waiting.hasNonNull("until"))
+                .map(waiting -> Instant.parse(waiting.path("until").asText()))
+                .min(Comparator.naturalOrder())
+                .map(end -> Duration.between(fleet.now(PATCH), end))
+                .orElse(Duration.ZERO);
     }
 
     /// A wrong command ends the test at once: it throws what `eventually` does not wait for.

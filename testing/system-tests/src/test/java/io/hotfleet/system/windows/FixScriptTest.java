@@ -328,8 +328,11 @@ class FixScriptTest {
                 .check(List.of(files), true, Instant.parse("2025-10-20T00:00:00Z"));
     }
 
+    /// Every prerequisite that the body does not state is met.
     private static Source fleet(String body) {
-        return source("fleet.yaml", "fleet: f\n" + body);
+        String withDefaults = body.contains("defaults: {") ? body : "defaults: {}\n" + body;
+        return source(
+                "fleet.yaml", "fleet: f\n" + withDefaults.replace("defaults: {", "defaults: {hotpatching: enabled, "));
     }
 
     private static Source source(String name, String text) {

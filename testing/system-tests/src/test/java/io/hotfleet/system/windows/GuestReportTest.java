@@ -52,7 +52,7 @@ class GuestReportTest {
         $Fake.vms = $null; Look 0; Invoke-FakeRun                     | install restart
         $Fake.after.install = '$Fake.vms += @{ name = "b" }'; Invoke-FakeRun | [a] [a] [a] [a b] install restart
         Request-CauSlot (Read-State)                                  | [a]
-        $Fake.service.guestStatus = 404; Invoke-FakeRun               | [a] [a] [a] [a] install restart
+        $Fake.service.guestStatus = 404; Invoke-FakeRun               | [a] DEFERRED
         $Fake.service.guestStatus = 500; Invoke-FakeRun               | [a] DEFERRED
         Look 0; $Fake.stopped = 'vmms'; Invoke-FakeRun                | [a] install restart
         Look 0; $Fake.stopped = 'vmms'; Invoke-FakeRun 1440           | [a] DEFERRED

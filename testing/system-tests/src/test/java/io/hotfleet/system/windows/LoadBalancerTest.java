@@ -152,7 +152,11 @@ class LoadBalancerTest {
     /// Returns the living members. The agents of the others never report.
     private List<Member> enterFarm(int size, int dead, int maxUnavailable) throws IOException {
         List<WebBackend> backends = startFarm(size, dead);
-        fleet.enterServers(names(size).toArray(String[]::new));
+        // With the default rings, one server would go first as a pilot.
+        fleet.enterServersFor(
+                BASELINE,
+                "{\"rings\": [{\"name\": \"all\", \"sharePercent\": 100}]}",
+                names(size).toArray(String[]::new));
         fleet.patch("PUT", "/groups", """
                 [{"group": "shop", "machines": ["%s"], "maxUnavailable": %d}]""".formatted(String.join("\", \"", names(size)), maxUnavailable));
         List<Member> living = new ArrayList<>();

@@ -163,7 +163,7 @@ final class WindowsFleet implements AfterEachCallback {
         licensing("PUT", "/machines", each(machines, "{\"machine\": \"%s\", \"facts\": " + facts + "}"));
         OwnStack.await(() -> machines.stream()
                 .allMatch(name ->
-                        patch("GET", "/machines/" + name, null).path("hotpatch").asBoolean()));
+                        patch("GET", "/machines/" + name, null).path("gates").isEmpty()));
     }
 
     /// With the fleet's onboarding script in its folder.
