@@ -134,6 +134,15 @@ public enum WaitText implements MessageCode {
             "the fleet's policy has coordination switched off, so cluster nodes are not protected",
             "die Richtlinie der Flotte schaltet die Koordination aus, daher sind Clusterknoten nicht geschützt"),
     CLUSTER_SOAK_UNTIL("{0} is in its soak time until {1}", "{0} ist bis {1} in der Beobachtungszeit"),
+    GROUP_SOAK(
+            "{0} waits until the first of its partners has soaked the update",
+            "{0} wartet, bis die Beobachtungszeit des ersten Partners abgelaufen ist"),
+    GROUP_SOAK_UNTIL(
+            "{0} waits until {1} for the first of its partners to soak the update",
+            "{0} wartet bis {1} auf die Beobachtungszeit des ersten Partners"),
+    RELATED_SOAK_OR_WINDOW(
+            "{0} waits for the soak or the window of a related machine",
+            "{0} wartet auf die Beobachtungszeit oder das Wartungsfenster eines zugehörigen Computers"),
     CLUSTER_SOAK("{0} is in its soak time between two nodes", "{0} ist in der Beobachtungszeit zwischen zwei Knoten"),
     // Related machines and the order
     WOULD_RESTART_TOO("would restart at the same time", "würde gleichzeitig neu starten"),

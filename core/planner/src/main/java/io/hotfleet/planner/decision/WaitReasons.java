@@ -112,7 +112,7 @@ public record WaitReasons(UnitDecider decider) {
         int soak = Expedite.shortened(decider.timing.clusterSoak(unit, true, minute), expedite);
         long end = new GroupSoak(decider.selector.plan(), decider.rules, update.row(), soak).end(member, minute);
         return end > minute
-                ? because(WaitCode.CLUSTER_SOAK, WaitText.CLUSTER_SOAK_UNTIL.of(member.name(), Minutes.instant(end)))
+                ? because(WaitCode.CLUSTER_SOAK, WaitText.GROUP_SOAK_UNTIL.of(member.name(), Minutes.instant(end)))
                 : Optional.empty();
     }
 
@@ -131,9 +131,8 @@ public record WaitReasons(UnitDecider decider) {
             soaked = Math.max(soaked, first.until());
         }
         if (decider.rules.fleet().policy().clusterSoak() > 0 && soaked > minute) {
-            return because(
-                    WaitCode.CLUSTER_SOAK,
-                    WaitText.CLUSTER_SOAK_UNTIL.of(unit.unit().name(), Minutes.instant(soaked)));
+            WaitText text = unit.unit().cluster() ? WaitText.CLUSTER_SOAK_UNTIL : WaitText.GROUP_SOAK_UNTIL;
+            return because(WaitCode.CLUSTER_SOAK, text.of(unit.unit().name(), Minutes.instant(soaked)));
         }
         return work.restart() ? related(unit, work.member(), minute) : Optional.empty();
     }

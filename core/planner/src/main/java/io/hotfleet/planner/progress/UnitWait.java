@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -12,6 +13,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.unit.UnitState;
 import io.hotfleet.planner.wait.Decision;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
@@ -47,9 +49,23 @@ final class UnitWait {
         return switch (reader.decide(facts)) {
             case Decision.Wait(long until, WaitCode code) -> timed(code, until);
             case Decision.Rest unused -> resting();
-            case Decision.Act unused -> Waiting.NEXT_ROUND;
+            case Decision.Act act -> forRelated(act.command());
             case Decision.Hold unused -> Waiting.NEXT_ROUND;
         };
+    }
+
+    /// The reader decides a unit without its related machines, so only the leader's timer shows a wait for them. An
+    /// overdue verdict sets the timer to the next minute, and a deferral to the end of its pause.
+    private Waiting forRelated(Command possible) {
+        Dependencies dependencies = reader.in().topology().dependencies();
+        UnitState state = facts.snapshot().state();
+        boolean hasTimer = state.due() > reader.minute() + 1 && state.deferrals() == 0;
+        if (!hasTimer || possible.isForOthers() || !dependencies.hasMachine(possible.machine())) {
+            return Waiting.NEXT_ROUND;
+        }
+        return dependencies.affectedBy(possible.machine()).isEmpty()
+                ? new Waiting(WaitCode.CLUSTER_SOAK, WaitText.GROUP_SOAK.of(unit.name()), null)
+                : new Waiting(WaitCode.RELATED_MACHINE, WaitText.RELATED_SOAK_OR_WINDOW.of(unit.name()), null);
     }
 
     /// A unit has one obstacle for all its rollouts, which may concern only another month's or product's update.

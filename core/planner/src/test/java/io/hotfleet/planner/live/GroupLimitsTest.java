@@ -12,9 +12,11 @@ import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.slot.SlotCandidate;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,6 +94,19 @@ class GroupLimitsTest extends HostStory {
 
         settle(Duration.ofMinutes(15));
         assertThat(restarting()).hasSize(3);
+    }
+
+    @Test
+    void theOtherMembersSayThatTheyWaitForTheSoak() {
+        createFarm(6, "50%", null, AUTO, "'clusterSoakMinutes': 30");
+        settle();
+        finish("web-1");
+        settle();
+
+        Waiting waiting = rollout(JANUARY).waiting();
+
+        assertThat(waiting.code()).isEqualTo(WaitCode.CLUSTER_SOAK);
+        assertThat(waiting.message()).hasToString("web-2 waits until the first of its partners has soaked the update");
     }
 
     @Test
