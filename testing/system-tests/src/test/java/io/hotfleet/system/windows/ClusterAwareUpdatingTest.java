@@ -5,6 +5,7 @@ import static io.hotfleet.system.windows.WindowsFleet.DECEMBER;
 import static io.hotfleet.system.windows.WindowsFleet.HOTPATCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.OwnStack;
@@ -46,6 +47,7 @@ class ClusterAwareUpdatingTest {
 
     @Test
     void oneNodeGoesDownAtATimeAndTellsWhatItGot() throws IOException {
+        fleet.patch("PUT", "/policy", "{\"installer\": \"external\", \"clusterSoakMinutes\": 0}");
         Server second = fleet.server("sql-2");
         second.install("-ReportOnly").succeeded();
 
@@ -103,6 +105,19 @@ class ClusterAwareUpdatingTest {
         node.set("nodes", "sql-2", "Paused");
 
         assertThat(pre(node).error()).contains("node sql-2 is Paused");
+    }
+
+    @Test
+    void byDefaultANodeWaitsForItsSlotLongerThanTheDefaultSoak() throws IOException {
+        fleet.patch("POST", "/pause", "{}");
+        // each wait of 30 seconds lasts 10 minutes
+        node.given("$Fake.sleepFactor = 20");
+
+        String minutes = node.script("""
+                        $beforeMs = $Fake.nowMs
+                        try { & '%s/cau/PreUpdate.ps1' } catch { [int] (($Fake.nowMs - $beforeMs) / 60000) }""".formatted(PowerShell.AGENT)).succeeded();
+
+        assertThat(Integer.parseInt(minutes.strip())).isGreaterThan(Policy.DEFAULT.clusterSoak());
     }
 
     @ParameterizedTest
