@@ -118,7 +118,7 @@ record LiveFleet(ServiceClient patch, String id, int machines, String kb) {
                     .mapToObj(machine -> "{\"machine\": \"%s\", \"product\": \"%s\", \"kb\": \"%s\"}"
                             .formatted(Requests.name(machine), PRODUCT, kb))
                     .collect(Collectors.joining(",", "[", "]"));
-            put(patch, "api/v1/fleets/" + id + "/machines", batch);
+            put(patch, "api/v1/fleets/" + id + "/machines?anyTime=true", batch);
         }
         return new LiveFleet(patch, id, machines, kb);
     }
