@@ -33,7 +33,7 @@ class Walk {
         Object fleet = new YAMLMapper().readValue(contoso.getFirst(), Object.class);
 
         var rehearsals = new RehearsalsApi(client);
-        var begun = rehearsals.rehearsalResourceBeginWithFiles(new RehearsalJson().fleet(fleet), null);
+        var begun = rehearsals.rehearsalResourceBeginWithFiles(new RehearsalJson().fleet(fleet).from("2025-01"), null);
         rehearsals.rehearsalResourceEvents(begun.getId());
         var report = rehearsals.rehearsalResourceReport(begun.getId(), "en");
         var cost = report.getStrategies().get("HOTPATCH").getCost();

@@ -1,26 +1,26 @@
 # What exists before requests are generated: by service, the body of a PUT to each path below /api/v1/fleets.
 licensing-service:
   live: {clock: {at: "2025-01-14T17:50:00Z", factor: 0}}
-  year: {at: "2024-12-31T00:00:00Z", until: "2026-03-02T00:00:00Z"}
+  july: {clock: {at: "2025-07-09T00:00:00Z", factor: 0}}
   live/machines:
     - {machine: web-001, facts: {product: windows-server-2025, edition: standard, platform: on-premises, cores: 8}}
     - {machine: sql-1, cluster: sql, facts: {product: windows-server-2025, optIn: true, roles: [wsus]}}
-  year/machines:
+  july/machines:
     - {machine: web-001, facts: {product: windows-server-2025, vbs: configured, licence: enabled}}
 patch-service:
   live: {clock: {at: "2025-01-15T00:00:00Z", factor: 0}}
-  year: {strategy: HOTPATCH, from: 2025-01, to: 2025-12}
+  july: {strategy: HOTPATCH, clock: {at: "2025-07-09T00:00:00Z", factor: 0}}
   live/clusters:
     - {cluster: sql, witness: cloud, nodes: [sql-1, sql-2]}
   live/machines:
     - {machine: web-001, product: windows-server-2025, kb: KB5048794}
     - {machine: sql-1, product: windows-server-2025, cluster: sql}
     - {machine: sql-2, product: windows-server-2025, cluster: sql}
-  year/machines:
+  july/machines:
     - {machine: web-001, product: windows-server-2025}
 node-simulator:
   live: {from: "2025-01-15T00:00:00Z", patchFleet: live, nodes: [{names: web-001}, {names: "sql-[1-2]"}]}
-  year:
+  july:
     from: "2025-07-09T00:00:00Z"
     nodes: [{names: web-001}, {names: sql-1}]
     events: [{at: "2025-08-12T18:00:00Z", offer: KB5064010}]

@@ -19,7 +19,7 @@ with open(contoso, encoding="utf-8") as file:
     fleet = yaml.safe_load(file)
 
 rehearsals = simulator.RehearsalsApi(of_simulator)
-begun = rehearsals.rehearsal_resource_begin_with_files(simulator.RehearsalJson(fleet=fleet))
+begun = rehearsals.rehearsal_resource_begin_with_files(simulator.RehearsalJson(fleet=fleet, var_from="2025-01"))
 rehearsals.rehearsal_resource_events(begun.id)
 report = rehearsals.rehearsal_resource_report(begun.id)
 print("rehearse", report.saved.restarts, int(report.strategies["HOTPATCH"].cost.total))

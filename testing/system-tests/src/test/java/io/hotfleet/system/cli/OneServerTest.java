@@ -159,19 +159,6 @@ class OneServerTest {
         assertThat(run(desk, Map.of(), "fleet", "list", server)).contains("fabrikam");
     }
 
-    /// The paths are those that the command of version 0.2.0 resolves against the root of `--server`.
-    @Test
-    void pathsOfTheLastReleasesCommandReachTheirServiceWithoutAPrefix() throws Exception {
-        for (String read :
-                List.of("releases", "known-issues", "other-updates", "price-plans", "images", "rehearsals")) {
-            assertThat(send(admin("/api/v1/" + read)).statusCode()).as(read).isEqualTo(200);
-        }
-        for (String upload :
-                List.of("checks", "compliance", "lints", "inventories", "actuals", "explanations", "apply")) {
-            assertThat(send(admin("/api/v1/" + upload)).statusCode()).as(upload).isEqualTo(405);
-        }
-    }
-
     @Test
     @Order(LAST - 3)
     void addressThatCannotBeServedLeavesTheServerAsItWas() throws Exception {

@@ -62,7 +62,9 @@ class MonitoringTest {
 
     @BeforeEach
     void start() throws IOException {
-        fleet = SampleFleet.enter(SharedStack.CLI, "monitored", "{'approvalRequired': true}");
+        // An alert holds one ring, so the cluster must be in that of `web`.
+        String policy = "{'approvalRequired': true, 'rings': [{'name': 'all', 'sharePercent': 100}]}";
+        fleet = SampleFleet.enter(SharedStack.CLI, "monitored", policy);
         for (String file : List.of("prometheus.yml", "alertmanager.yml", "heartbeat.rules")) {
             Files.writeString(
                     folder.resolve(file),

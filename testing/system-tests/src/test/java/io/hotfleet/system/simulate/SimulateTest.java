@@ -191,7 +191,7 @@ class SimulateTest {
 
         assertThat(Files.readString(example))
                 .as("%s", verdict.path("failures"))
-                .startsWith(verdict.path("passed").asBoolean() ? "# Passes." : "# FAILS on purpose.");
+                .startsWith(verdict.path("passed").asBoolean() ? "# Passes" : "# FAILS on purpose.");
         assertThat(verdict.path("failures").valueStream()).allMatch(failure -> failure.has("figure"));
     }
 

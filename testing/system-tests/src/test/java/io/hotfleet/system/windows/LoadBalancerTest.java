@@ -152,10 +152,10 @@ class LoadBalancerTest {
     /// Returns the living members. The agents of the others never report.
     private List<Member> enterFarm(int size, int dead, int maxUnavailable) throws IOException {
         List<WebBackend> backends = startFarm(size, dead);
-        // With the default rings, one server would go first as a pilot.
+        // By default, one server would go first and soak.
         fleet.enterServersFor(
                 BASELINE,
-                "{\"rings\": [{\"name\": \"all\", \"sharePercent\": 100}]}",
+                "{\"rings\": [{\"name\": \"all\", \"sharePercent\": 100}], \"clusterSoakMinutes\": 0}",
                 names(size).toArray(String[]::new));
         fleet.patch("PUT", "/groups", """
                 [{"group": "shop", "machines": ["%s"], "maxUnavailable": %d}]""".formatted(String.join("\", \"", names(size)), maxUnavailable));
