@@ -43,7 +43,7 @@ class DecisionResource {
     @Operation(
             summary = "List the decisions that a fleet awaits after a bad update, with their options",
             description = "The most urgent comes first. `POST …/change-preview` shows the effect of an option's steps.")
-    public Page<AwaitedDecision> list(@PathParam("fleet") FleetId fleet, @RestQuery boolean alone) {
+    public Page<AwaitedDecision> list(@PathParam("fleet") FleetId fleet, @RestQuery("alone") boolean alone) {
         return new Page<>(months.awaited(fleet, alone), null);
     }
 
@@ -58,7 +58,7 @@ class DecisionResource {
             @PathParam("fleet") FleetId fleet,
             @PathParam("rollout") RolloutId rollout,
             @RestQuery @NotNull DecisionOption.Choice choice,
-            @RestQuery boolean alone,
+            @RestQuery("alone") boolean alone,
             @RestQuery @Nullable String digest,
             @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) @Nullable
                     String reason) {

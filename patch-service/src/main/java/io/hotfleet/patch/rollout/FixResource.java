@@ -52,7 +52,7 @@ class FixResource {
             @PathParam("fleet") FleetId fleet,
             @PathParam("fix") @Pattern(regexp = MissingFix.SYNTAX) String fix,
             @Valid @BeanParam UrgencyQuery options,
-            @RestQuery boolean passFreeze,
+            @RestQuery("passFreeze") boolean passFreeze,
             @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) @Nullable
                     String reason) {
         Urgency urgency = options.urgency(passFreeze);

@@ -47,7 +47,7 @@ class RequestPreviewResource {
             @RestQuery @NotEmpty List<String> targets,
             @RestQuery @Nullable String rollout,
             @RestQuery @Min(1) @Max(MachineRequest.MINUTES_MAX) @Nullable Integer expiresInMinutes,
-            @RestQuery boolean passFreeze) {
+            @RestQuery("passFreeze") boolean passFreeze) {
         Scope scope = RequestScopes.checked(action, targets, rollout, passFreeze, "");
         int minutes = Objects.requireNonNullElse(expiresInMinutes, MachineRequest.MINUTES_DEFAULT);
         return requests.read(fleet, all -> all.preview("", scope, minutes, Remark.NONE));

@@ -162,7 +162,8 @@ class RolloutResource {
             description =
                     "Each of them uninstalls it, returns to its baseline and restarts, under the same windows, holds,"
                             + " quorum and slots as any restart. Abort the rollout to stop the removal.")
-    public RestResponse<RolloutView> undo(@Valid @BeanParam SteeredRollout target, @RestQuery boolean passFreeze) {
+    public RestResponse<RolloutView> undo(
+            @Valid @BeanParam SteeredRollout target, @RestQuery("passFreeze") boolean passFreeze) {
         return steer(target, new RolloutAction.Undo(null, passFreeze));
     }
 
@@ -183,7 +184,9 @@ class RolloutResource {
             description = "The response is the rollout that removes it. A cumulative update that shared its rollout"
                     + " with a hotpatch gets its own.")
     public RestResponse<RolloutView> undoUpdate(
-            @Valid @BeanParam SteeredRollout target, @PathParam("kb") String kb, @RestQuery boolean passFreeze) {
+            @Valid @BeanParam SteeredRollout target,
+            @PathParam("kb") String kb,
+            @RestQuery("passFreeze") boolean passFreeze) {
         return steer(target, new RolloutAction.Undo(kb, passFreeze));
     }
 
@@ -250,7 +253,7 @@ class RolloutResource {
     public RestResponse<RolloutView> expedite(
             @Valid @BeanParam SteeredRollout target,
             @Valid @BeanParam UrgencyQuery options,
-            @RestQuery boolean passFreeze) {
+            @RestQuery("passFreeze") boolean passFreeze) {
         return steer(target, options.urgency(passFreeze));
     }
 

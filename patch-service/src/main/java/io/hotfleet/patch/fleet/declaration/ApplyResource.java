@@ -117,7 +117,7 @@ class ApplyResource {
     @APIResponse(responseCode = "422", description = "A machine has no maintenance window, or cannot be registered")
     public Response apply(
             @BeanParam FilesForm form,
-            @RestQuery boolean withoutPlans,
+            @RestQuery("withoutPlans") boolean withoutPlans,
             @Context HttpHeaders headers,
             @Context Request http) {
         ApplyRequest request = ApplyRequest.of(form, FleetFiles.sources(form.files, form.columns), null, null);

@@ -54,7 +54,7 @@ class DeclarationResource {
             @PathParam("fleet") FleetId fleet,
             @RestQuery("prune") boolean prune,
             @RestQuery("anyTime") boolean anyTime,
-            @RestQuery boolean withoutPlans,
+            @RestQuery("withoutPlans") boolean withoutPlans,
             @NotNull DeclarationBody body,
             @Context HttpHeaders headers) {
         fleets.requireWindows(fleet, body, anyTime);
@@ -67,7 +67,7 @@ class DeclarationResource {
     public DeclarationResult preview(
             @PathParam("fleet") FleetId fleet,
             @RestQuery("prune") boolean prune,
-            @RestQuery boolean withoutPlans,
+            @RestQuery("withoutPlans") boolean withoutPlans,
             @NotNull DeclarationBody body,
             @Context HttpHeaders headers) {
         return service.preview(call(fleet, body, prune, withoutPlans, headers));

@@ -40,8 +40,8 @@ class ChangePreviewResource {
                     "It lists the old and new values, and compares the plans without and with the change, for the releases up to next month's. An invalid change gets the error of its own operation.")
     public ChangePreview preview(
             @PathParam("fleet") FleetId fleet,
-            @RestQuery boolean withoutPlans,
-            @RestQuery boolean onlyOutcome,
+            @RestQuery("withoutPlans") boolean withoutPlans,
+            @RestQuery("onlyOutcome") boolean onlyOutcome,
             @NotNull ProposedChange change) {
         FleetChange proposed = change.toChange(caller.get().subject());
         if (withoutPlans) {
