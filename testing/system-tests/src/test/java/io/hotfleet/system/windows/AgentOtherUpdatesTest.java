@@ -34,8 +34,8 @@ class AgentOtherUpdatesTest {
     private Server server;
 
     @Test
-    void byDefaultUpdatesAreOnlyListed() throws IOException {
-        start(HOTPATCH, "{\"ifRestartNeeded\": \"hold\"}", "sql-1");
+    void withThePolicyReportUpdatesAreOnlyListed() throws IOException {
+        start(HOTPATCH, "{\"otherUpdates\": \"report\", \"ifRestartNeeded\": \"hold\"}", "sql-1");
         for (String update : List.of(DOTNET, SQL_SERVER, "KB5050577", "driver")) {
             server.set("offers", update, "restart");
         }
@@ -130,7 +130,10 @@ class AgentOtherUpdatesTest {
     @ParameterizedTest
     @CsvSource({DOTNET + ", install install restart", STACK + ", ''"})
     void theServicingStackComesFirstUnlessItIsExcluded(String excluded, String calls) throws IOException {
-        start(BASELINE, "{\"excludeOtherUpdates\": [\"%s\"]}".formatted(excluded), "sql-1");
+        start(
+                BASELINE,
+                "{\"otherUpdates\": \"report\", \"excludeOtherUpdates\": [\"%s\"]}".formatted(excluded),
+                "sql-1");
         server.set("offers", STACK, "no-restart");
 
         nextCommand();

@@ -209,11 +209,11 @@ class SnapshotStepTest {
             server.install("").succeeded();
             servers.add(server);
         }
-        // The hardware IDs reach patch-service together with the roles.
-        OwnStack.await(() -> fleet.patch("GET", "/inventory", null)
-                .path("items")
-                .valueStream()
-                .allMatch(machine -> machine.path("roles").toString().contains("web-server")));
+        // The hardware IDs reach patch-service before the entitlements. The inventory shows the roles even earlier.
+        OwnStack.await(() -> fleet.patch("GET", "/entitlements/renewal", null)
+                        .path("missing")
+                        .asInt(-1)
+                == 0);
         fleet.patch("POST", "/resume", "{}");
         return servers;
     }
