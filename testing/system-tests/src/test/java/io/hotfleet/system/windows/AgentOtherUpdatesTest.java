@@ -50,7 +50,7 @@ class AgentOtherUpdatesTest {
                         .out()
                         .toString())
                 .contains("no: KB5046862, KB5049622", "nobody: set policy.otherUpdates", "you or another tool");
-        assertThat(AgentStack.CLI.run("doctor").out().toString()).contains(fleet.name() + ": nobody installs");
+        assertThat(AgentStack.CLI.run("doctor").out().toString()).contains(fleet.name() + ": by its policy");
 
         server.given("$Fake.offers = @{}; $Fake.searchResult = 3; $Fake.nowMs += 6 * 3600000");
         server.run().succeeded();
