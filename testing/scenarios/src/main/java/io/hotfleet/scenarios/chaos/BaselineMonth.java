@@ -23,6 +23,10 @@ public final class BaselineMonth {
     /// Ten minutes before the baseline appears.
     static final String BEGIN = "2025-01-14T17:50:00Z";
 
+    /// Without pilots and soaks, so that a disturbance meets machines that are installing, and not a rollout that waits.
+    static final Map<String, ?> POLICY = Map.of(
+            "outOfBand", "none", "clusterSoakMinutes", 0, "rings", List.of(Map.of("name", "all", "sharePercent", 100)));
+
     private static final int REPLICAS = 2;
     static final int SIMULATORS = 3;
     private static final String MONTH = "2025-01";
@@ -159,7 +163,7 @@ public final class BaselineMonth {
                 "heartbeatSeconds",
                 10,
                 "policy",
-                Map.of("outOfBand", "none")));
+                POLICY));
         pods.enter(
                 List.of(Map.of(
                         "cluster",

@@ -72,7 +72,7 @@ final class SimulatedFleet {
                 "clock",
                 Map.of("at", from, "factor", 0),
                 "policy",
-                Map.of("outOfBand", "none")));
+                BaselineMonth.POLICY));
         suite.api(Service.SIMULATOR).delete("/api/v1/fleets/" + ID);
         List<Map<String, ?>> clusters = new ArrayList<>();
         List<Map<String, ?>> machines = new ArrayList<>();
