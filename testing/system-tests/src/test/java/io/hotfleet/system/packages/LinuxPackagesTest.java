@@ -75,7 +75,7 @@ class LinuxPackagesTest {
                 mv 'my home'/hotfleet-* 'opt ü'
                 hotfleet="$PWD/opt ü/bin/hotfleet"
                 trap 'user "$hotfleet" down' EXIT
-                user "$hotfleet" rehearse "$PWD/opt ü/examples/contoso.yaml"
+                user "$hotfleet" rehearse "$PWD/opt ü/examples/contoso.yaml" --from 2025-01
                 sign_in "$(user "$hotfleet" $PUBLISH)"
                 user "$hotfleet" apply --simulate "$PWD/opt ü/examples/fabrikam.yaml"
                 user "$hotfleet" backup backup.zip
@@ -113,7 +113,7 @@ class LinuxPackagesTest {
         String output = bash(
                 folder, Map.of("ARCHIVE", archive, "JAVA_HOME", java, "HOTFLEET_HOME", folder.resolve("data")), """
                 unzip -q "$ARCHIVE" && mv hotfleet-cli-* program
-                program/bin/hotfleet rehearse program/examples/contoso.yaml --html report.html
+                program/bin/hotfleet rehearse program/examples/contoso.yaml --from 2025-01 --html report.html
                 program/bin/hotfleet up || echo "up: exit code $?"
                 program/bin/hotfleet uninstall
                 """);
@@ -166,7 +166,7 @@ class LinuxPackagesTest {
                 eval "$PAGE"
                 sign_in "$(eval "$PUBLISH")"
                 cd /var/lib/hotfleet
-                service hotfleet rehearse /usr/share/doc/hotfleet/examples/contoso.yaml
+                service hotfleet rehearse /usr/share/doc/hotfleet/examples/contoso.yaml --from 2025-01
                 grep -F '.SS "hotfleet check"' /usr/share/man/man1/hotfleet.1
                 (source /usr/share/bash-completion/completions/hotfleet && complete -p hotfleet)
                 ! command -v systemd-analyze >/dev/null || systemd-analyze verify --man=no hotfleet.service
@@ -199,7 +199,7 @@ class LinuxPackagesTest {
                 prefix="$PWD/my programs"
                 (eval "$CLONE"; eval "$INSTALL" '--prefix "$prefix"')
                 rm -rf hotfleet
-                'my programs/bin/hotfleet' rehearse 'my programs/lib/hotfleet/examples/contoso.yaml'
+                'my programs/bin/hotfleet' rehearse 'my programs/lib/hotfleet/examples/contoso.yaml' --from 2025-01
                 'my programs/bin/hotfleet' import 'my programs/lib/hotfleet/examples/releases-may-baseline.json'
                 'my programs/bin/hotfleet' uninstall
                 test -z "$(find 'my programs' ! -type d)"

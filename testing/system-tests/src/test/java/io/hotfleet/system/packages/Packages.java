@@ -14,7 +14,7 @@ import java.util.Map;
 
 /// Finds the packages, and runs the shell scripts that use them.
 final class Packages {
-    /// The manual's figures for `rehearse examples/contoso.yaml`.
+    /// The manual's figures for `rehearse examples/contoso.yaml --from 2025-01`.
     static final String RESTARTS = "(?m)^Restarts +616 +546 +1,608\\r?$";
 
     private Packages() {}

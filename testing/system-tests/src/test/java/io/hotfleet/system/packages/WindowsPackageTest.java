@@ -56,12 +56,12 @@ class WindowsPackageTest {
                   $system check 'Süd 1.yaml' --at 2026-11-30 --json $system-check.json --xlsx $system.xlsx >/dev/null
                   $system check 'Flotte Süd/*' --at 2025-01-01 --json - | cat >$system-inventory.json
                   $system explain legacy-01 'Süd 1.yaml' --at 2025-01-01 --json $system-explain.json >/dev/null
-                  $system rehearse 'Süd 1.yaml' --json $system-rehearse.json --html $system-rehearse.html --lang de >/dev/null
+                  $system rehearse 'Süd 1.yaml' --from 2025-01 --json $system-rehearse.json --html $system-rehearse.html --lang de >/dev/null
                 done
                 for file in check.json inventory.json explain.json rehearse.json rehearse.html; do
                   diff windows-$file linux-$file
                 done
-                windows rehearse 'Süd 1.yaml'
+                windows rehearse 'Süd 1.yaml' --from 2025-01
                 windows check 'Flotte Süd\\*.json' --at 2025-01-01 --csv -
                 """);
 
