@@ -5,6 +5,7 @@ import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Version;
 import io.hotfleet.stack.access.StackKey;
 import io.hotfleet.stack.backup.RestoredTokens;
+import io.hotfleet.stack.postgres.Folders;
 import io.hotfleet.stack.process.Activity;
 import io.hotfleet.stack.process.PortPlan;
 import io.hotfleet.stack.process.PrivateFile;
@@ -58,6 +59,8 @@ public final class Supervisor {
         ProcessMark self = ProcessMark.of(ProcessHandle.current().pid()).orElseThrow();
         Path records = OrphanReaper.clear(home.records()).resolve(self.pid() + "-" + self.startTicks());
         Files.createDirectories(records);
+        // A service that was killed during a request has left that user's files.
+        Folders.delete(home.uploads());
         Watchdog.watch(records);
         new StackKey(home).prepare();
         new RestoredTokens(home).endUnlisted();

@@ -108,6 +108,16 @@ class SupervisorTest {
     }
 
     @Test
+    void aStartDeletesTheUploadsThatAKilledServiceHasLeft() throws IOException {
+        Path left = Files.createDirectories(home.prepare().uploads()).resolve("upload");
+        Files.writeString(left, "Server,Owner");
+
+        take();
+
+        assertThat(left).doesNotExist();
+    }
+
+    @Test
     @Order(ON_THE_SHARED_STACK)
     void theConsoleRunsOnceSomebodyWantsToLook() {
         StackStatus forACommand = take().status();
