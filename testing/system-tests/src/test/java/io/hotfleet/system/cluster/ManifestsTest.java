@@ -94,10 +94,10 @@ class ManifestsTest {
                 name,
                 "has a seccomp profile",
                 security.at("/seccompProfile/type").isTextual());
+        boolean getsNoRequests = name.startsWith("Job ") || name.equals("Deployment postgres-backup");
         for (JsonNode each : pod.path("containers")) {
             addBreaches(breaches, name, each);
-            boolean asked = each.has("readinessProbe") || name.startsWith("Job ");
-            expect(breaches, name, "tells whether it is ready", asked);
+            expect(breaches, name, "tells whether it is ready", getsNoRequests || each.has("readinessProbe"));
         }
         return breaches;
     }

@@ -85,7 +85,7 @@ class AgentFleetTest {
         }
     }
 
-    /// Its servers lack January's baseline.
+    /// Its servers lack January's baseline, and none waits for a pilot.
     private List<Server> createFleet(String fleet) throws IOException {
         List<Server> servers = new ArrayList<>();
         List<String> machines = new ArrayList<>();
@@ -104,6 +104,7 @@ class AgentFleetTest {
         call("PUT", "licensing", fleet, clock);
         call("PUT", "licensing", fleet + "/machines", members.toString());
         call("PUT", "patch", fleet, clock);
+        call("PUT", "patch", fleet + "/policy", "{\"rings\": [{\"name\": \"all\", \"sharePercent\": 100}]}");
         call("PUT", "patch", fleet + "/machines", machines.toString());
         return servers;
     }
