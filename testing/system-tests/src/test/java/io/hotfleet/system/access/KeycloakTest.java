@@ -36,25 +36,31 @@ class KeycloakTest {
     private static final List<Role> ROLES = List.of(Role.VIEWER, Role.OPERATOR, Role.NODE);
     private static final String LET_IN = "let in";
 
-    private final MachineKey nodeKey = Tenant.newKey();
     private final List<String> surprises = new ArrayList<>();
     private int calls;
+
+    /// Each set has its own key, because all walks together would exceed one key's limit of proofs.
+    private record Tokens(Map<Role, String> byRole, MachineKey nodeKey) {
+        String of(Role role) {
+            return byRole.get(role);
+        }
+    }
 
     @Test
     void everyRoleGetsWhatTheTableSaysWhileTheKeyChanges(Visitor visitor) throws IOException {
         try (Keycloak keycloak = new Keycloak()) {
             Tenant fleet = Tenant.enter("contoso");
             keycloak.awaitReady();
-            Map<Role, String> former = tokens(keycloak);
-            Map<Role, String> unseen = tokens(keycloak);
-            former.forEach(this::walk);
+            Tokens former = tokens(keycloak);
+            Tokens unseen = tokens(keycloak);
+            walk(former);
 
             keycloak.rotateKey();
-            Map<Role, String> present = tokens(keycloak);
-            assertThat(present.get(Role.VIEWER).split("\\.")[0])
-                    .isNotEqualTo(former.get(Role.VIEWER).split("\\.")[0]);
-            present.forEach(this::walk);
-            unseen.forEach(this::walk);
+            Tokens present = tokens(keycloak);
+            assertThat(present.of(Role.VIEWER).split("\\.")[0])
+                    .isNotEqualTo(former.of(Role.VIEWER).split("\\.")[0]);
+            walk(present);
+            walk(unseen);
 
             System.out.printf("Keycloak: %d calls, %d surprises%n", calls, surprises.size());
             assertThat(surprises).isEmpty();
@@ -119,33 +125,38 @@ class KeycloakTest {
         }
     }
 
-    private void work(Tenant fleet, Map<Role, String> tokens) {
+    private void work(Tenant fleet, Tokens tokens) {
         Api patch = fleet.patch();
-        patch.as(tokens.get(Role.OPERATOR), null).change("PUT", fleet.path() + "/clock", "{\"factor\": 2}");
+        patch.as(tokens.of(Role.OPERATOR), null).change("PUT", fleet.path() + "/clock", "{\"factor\": 2}");
 
         assertThat(patch.get("audit?fleet=contoso").findValuesAsText("caller").getLast())
                 .startsWith(Keycloak.ISSUER + "#");
-        assertThat(patch.as(tokens.get(Role.VIEWER), null).get("fleets").findValuesAsText("fleet"))
+        assertThat(patch.as(tokens.of(Role.VIEWER), null).get("fleets").findValuesAsText("fleet"))
                 .containsExactly("contoso");
-        assertThat(fleet.report(patch.as(tokens.get(Role.NODE), nodeKey), "web-1"))
+        assertThat(fleet.report(patch.as(tokens.of(Role.NODE), tokens.nodeKey()), "web-1"))
                 .isEqualTo(200);
-        assertThat(fleet.report(patch.as(tokens.get(Role.NODE), null), "web-1")).isEqualTo(401);
+        assertThat(fleet.report(patch.as(tokens.of(Role.NODE), null), "web-1")).isEqualTo(401);
     }
 
-    private Map<Role, String> tokens(Keycloak keycloak) {
-        Map<Role, String> tokens = new EnumMap<>(Role.class);
-        ROLES.forEach(role -> tokens.put(role, keycloak.token("hotfleet", role.word(), key(role))));
-        return tokens;
+    private static Tokens tokens(Keycloak keycloak) {
+        MachineKey nodeKey = Tenant.newKey();
+        Map<Role, String> byRole = new EnumMap<>(Role.class);
+        ROLES.forEach(role -> byRole.put(role, keycloak.token("hotfleet", role.word(), key(role, nodeKey))));
+        return new Tokens(byRole, nodeKey);
     }
 
-    private MachineKey key(Role role) {
+    private static MachineKey key(Role role, MachineKey nodeKey) {
         return role == Role.NODE ? nodeKey : null;
     }
 
-    private void walk(Role role, String token) {
+    private void walk(Tokens tokens) {
+        ROLES.forEach(role -> walk(role, tokens.of(role), key(role, tokens.nodeKey())));
+    }
+
+    private void walk(Role role, String token, MachineKey key) {
         Caller caller = new Caller(role.word(), Set.of(role), Set.of("contoso"));
         for (Service service : Service.keepingData()) {
-            Api api = AccessStack.api(service).as(token, key(role));
+            Api api = AccessStack.api(service).as(token, key);
             for (Operation row : Operations.of(service.module()).rows()) {
                 if (!row.roles().isEmpty()) {
                     expect(api, row, "contoso", row.allows(caller) ? LET_IN : "forbidden");
