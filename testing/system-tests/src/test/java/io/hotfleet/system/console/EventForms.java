@@ -106,7 +106,9 @@ final class EventForms implements AutoCloseable {
                             {"kind": "cloudevents", "url": "http://127.0.0.1:%d/"}""".formatted(
                                         receiver.getAddress().getPort())))
                         .after(awaiting("delivery-retry")),
-                new FormWalk("rehearsal-cancellation", "/rehearsals?save=#").after(EventForms::startLongRehearsal),
+                new FormWalk("rehearsal-cancellation", "/rehearsals")
+                        .after(EventForms::startLongRehearsal)
+                        .openedAnew(),
                 new FormWalk("import-preview", "/administration"),
                 new FormWalk("import", "/administration")
                         .given(_ -> catalogue.restore())

@@ -29,6 +29,7 @@ final class FormWalk {
     private IntConsumer preparation = _ -> {};
     private Consumer<Page> approach = _ -> {};
     private String button = "button";
+    private boolean isOpenedAnew;
 
     /// @param valid null to leave the field as it is
     private record Field(String name, String valid, List<String> mistakes) {}
@@ -37,6 +38,7 @@ final class FormWalk {
     FormWalk(String name, String address) {
         this.name = name;
         this.address = address;
+        this.isOpenedAnew = address.contains("#");
     }
 
     String name() {
@@ -60,6 +62,12 @@ final class FormWalk {
         return this;
     }
 
+    /// For a form that may stay on its page for a moment after it has been used.
+    FormWalk openedAnew() {
+        isOpenedAnew = true;
+        return this;
+    }
+
     /// @param selector of the button on the page, if it is not the first one in the form
     FormWalk pressing(String selector) {
         button = selector;
@@ -80,7 +88,7 @@ final class FormWalk {
         SoftAssertions.assertSoftly(softly -> fields.forEach(
                 field -> field.mistakes().forEach(mistake -> makeMistake(page, field, mistake, softly))));
         save(page, 1);
-        if (address.contains("#") || form(page).count() == 0) {
+        if (isOpenedAnew || form(page).count() == 0) {
             open(page, 2);
         }
         fill(page, 2);
