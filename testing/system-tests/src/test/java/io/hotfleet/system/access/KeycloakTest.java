@@ -113,7 +113,8 @@ class KeycloakTest {
             page.fill("#password", keycloak.password());
             page.click("#kc-login");
             page.waitForURL(console.url() + "/fleets/contoso/installed?track=on");
-            assertThat(page.innerText("body")).contains("operator", "All machines");
+            assertThat(page.innerText("body")).contains("operator");
+            assertThat(page.innerText("main h1")).isEqualTo("Machines");
             assertThat(page.reload().headerValue("set-cookie")).contains("q_session");
             assertThat(page.request().get("/administration").status()).isEqualTo(403);
 
