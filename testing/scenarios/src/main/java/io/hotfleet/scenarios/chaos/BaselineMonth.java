@@ -23,8 +23,7 @@ public final class BaselineMonth {
     /// Ten minutes before the baseline appears.
     static final String BEGIN = "2025-01-14T17:50:00Z";
 
-    /// Without pilots and soaks, so that a disturbance meets machines that are installing, and not a rollout that
-    // waits.
+    /// Without pilots and soaks, so that a disturbance meets machines that are installing.
     static final Map<String, ?> POLICY = Map.of(
             "outOfBand", "none", "clusterSoakMinutes", 0, "rings", List.of(Map.of("name", "all", "sharePercent", 100)));
 
