@@ -1,5 +1,7 @@
 package io.hotfleet.scenarios.year;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -42,7 +44,16 @@ enum ClusterVariant {
                 "heartbeatSeconds",
                 20,
                 "policy",
-                Map.of("outOfBand", "none", "coordination", coordination));
+                policy());
+    }
+
+    /// A has no pilot either, because its nodes are meant to go down together. The others keep the default rings.
+    private Map<String, ?> policy() {
+        Map<String, Object> policy = new HashMap<>(Map.of("outOfBand", "none", "coordination", coordination));
+        if (this == A) {
+            policy.put("rings", List.of(Map.of("name", "all", "sharePercent", 100)));
+        }
+        return policy;
     }
 
     /// Its nodes go down on Tuesdays at 22:00, whatever the others do.
