@@ -82,7 +82,9 @@ public record MachineConcern(
     private static Optional<MachineConcern> of(UnitProgress unit, Member member) {
         RolloutId rollout = unit.rollout().key().id();
         Optional<MachineConcern> harm = unit.evidence(member).stream()
-                .min(Comparator.comparing(Evidence::accepted).thenComparing(Evidence::weight))
+                .min(Comparator.comparing(Evidence::accepted)
+                        .thenComparing(found -> unit.hasRecovered(member, found))
+                        .thenComparing(Evidence::weight))
                 .map(found -> new MachineConcern(
                         member.name(),
                         rollout,

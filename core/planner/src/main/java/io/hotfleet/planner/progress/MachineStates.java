@@ -12,9 +12,7 @@ import io.hotfleet.planner.progress.UnitProgress.Stage;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
-import io.hotfleet.planner.wait.Evidence;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -127,13 +125,11 @@ public final class MachineStates {
 
     /// The evidence of an undone rollout is history once the machine runs without the update, or has a later release.
     private boolean isUnhealthy(UnitReader.Facts unit, Member member) {
-        Node node = unit.snapshot().node(member.number());
-        Predicate<Evidence> settled =
-                found -> found.accepted() || MachineConcern.hasRecovered(reader.plan(), member, node, found.kb());
         return shown.stream()
                 .filter(one -> MachineConcern.isRecent(one.rollout(), reader.minute()))
                 .map(one -> new UnitProgress(reader, unit, one.rollout(), one.offer()))
-                .anyMatch(progress -> !progress.evidence(member).stream().allMatch(settled)
+                .anyMatch(progress -> progress.evidence(member).stream()
+                                .anyMatch(found -> !found.accepted() && !progress.hasRecovered(member, found))
                         && !(progress.rollout().state() instanceof RolloutState.Undone
                                 && progress.stage(member) == Stage.DONE));
     }

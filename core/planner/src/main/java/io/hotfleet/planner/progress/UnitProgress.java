@@ -441,6 +441,11 @@ public record UnitProgress(
                         open != null && reader.deadline(open) <= reader.minute());
     }
 
+    boolean hasRecovered(Member member, Evidence evidence) {
+        return MachineConcern.hasRecovered(
+                reader.plan(), member, facts.snapshot().node(member.number()), evidence.kb());
+    }
+
     static Optional<Evidence> strongest(List<Evidence> all) {
         return all.stream().filter(evidence -> !evidence.accepted()).min(Comparator.comparing(Evidence::weight));
     }

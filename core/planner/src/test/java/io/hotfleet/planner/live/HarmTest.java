@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.RestartCause;
+import io.hotfleet.planner.problem.ProblemKind;
+import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.rollout.RolloutEvent;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +44,27 @@ class HarmTest extends FleetStory {
 
         steer(FEBRUARY).accept(List.of("dc-1"));
         assertThat(work()).containsExactly("dc-2 " + HOTPATCH);
+    }
+
+    @Test
+    void harmThatAnUndoHasEndedDoesNotHideLaterHarm() {
+        releaseMarch();
+        now = Instant.parse("2025-03-12T12:00:00Z");
+        installed = HOTPATCH;
+        create();
+        servers("web", 1);
+        work();
+        restart("web-1", RestartCause.POWER_LOSS);
+        steer(MARCH).undo();
+        work();
+        assertThat(node("web-1").kb()).isEqualTo(HOTPATCH);
+        assertThat(suspected()).isEmpty();
+
+        restart("web-1", RestartCause.POWER_LOSS);
+        assertThat(suspected()).containsExactly("web-1");
+
+        steer(MARCH).accept(List.of("web-1"));
+        assertThat(suspected()).isEmpty();
     }
 
     @Test
@@ -316,6 +340,13 @@ class HarmTest extends FleetStory {
         steer(FEBRUARY + "-" + FIX).offer(List.of("web-1"));
         settle();
         assertThat(slot("web-1", "cau")).isEqualTo("GRANTED");
+    }
+
+    private List<String> suspected() {
+        return Problems.of(fleet.context()).stream()
+                .filter(problem -> problem.kind() == ProblemKind.SUSPECTED)
+                .flatMap(problem -> problem.names().stream())
+                .toList();
     }
 
     private void updateAllButOne(int updated, String... policy) {
