@@ -62,6 +62,9 @@ public enum RestartException {
 
         boolean partnerGoesDownToo();
 
+        /// Whether the host that would restart has its permission already, and has thereby marked the partner as away.
+        boolean partnerIsMarkedByThisHost();
+
         /// Whether the host that would restart is declared as the partner's, rather than only reporting it.
         boolean partnerIsDeclaredHere();
 
@@ -103,7 +106,10 @@ public enum RestartException {
             case CLAIM -> (absence == Absence.CLAIMED_TURN) != (relation == Relation.CLAIMANT);
             case BOTH_OUTSIDE_CLUSTER ->
                 absence == Absence.OUTSIDE_CLUSTER && relation == Relation.PEER && known.isOutsideCluster();
-            case PARTNER_ON_THIS_HOST -> known.partnerGoesDownToo() && isExplainedByHost(absence, isWithHost, known);
+            case PARTNER_ON_THIS_HOST ->
+                known.partnerGoesDownToo()
+                        ? isExplainedByHost(absence, isWithHost, known)
+                        : absence == Absence.WITH_HOST && known.partnerIsMarkedByThisHost();
             case LATER_IN_ORDER -> relation == Relation.THEN && !mayBeRestarting(absence);
             case ORDER_OF_GUEST -> relation.isOrder() && known.isGuest() && !restartsAsExpected(absence, known);
             case GUEST_IS_OFF -> known.isGuest() && isNoTurn(absence, known) && known.isOff();

@@ -281,7 +281,7 @@ public record Availability(RestartRules rules) {
     }
 
     /// Where a machine sends no heartbeats, nothing but its host's report shows that it has stopped.
-    private boolean isStopped(int machine) {
+    boolean isStopped(int machine) {
         boolean lacksHeartbeats = rules.fleet().heartbeatSeconds() == null || isNeverSeen(machine);
         return lacksHeartbeats
                 && !placements().hostsOf(machine).isEmpty()

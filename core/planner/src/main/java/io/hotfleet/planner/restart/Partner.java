@@ -119,7 +119,12 @@ record Partner(
     @Override
     public boolean partnerGoesDownToo() {
         return rules.related().hosts().carries(restarting, link.machine())
-                && !(affected.isGuest() && partnerIsDown() && mayBeOnAnotherHost());
+                && !(affected.isGuest() && partnerIsOff() && mayBeOnAnotherHost());
+    }
+
+    /// Without heartbeats, only its hosts show that it is.
+    private boolean partnerIsOff() {
+        return partnerIsDown() || rules.availability().isStopped(link.machine());
     }
 
     /// Several hosts claim the partner, so this one may have only a copy, and the service may depend on its other
@@ -130,6 +135,14 @@ record Partner(
                         .distinct()
                         .count()
                 > 1;
+    }
+
+    @Override
+    public boolean partnerIsMarkedByThisHost() {
+        return rules.related().hosts().hostsOf(link.machine()).stream()
+                .anyMatch(carried -> carried.host().machine() == restarting
+                        && rules.availability()
+                                .mayRestart(units.apply(carried.host().unit()), restarting, minute));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.registry.Membership;
@@ -145,6 +146,35 @@ class CopiesOfGuestsTest extends HostStory {
         assertThat(guestsOf("hv-2")).containsExactly("dc-1", "dc-2");
 
         assertThat(slot("hv-2", "cau")).isEqualTo("NODE_DOWN");
+    }
+
+    @Test
+    void withoutHeartbeatsTheListsShowThatAPossibleCopyIsOff() {
+        heartbeatSeconds = null;
+        createHosts("'allowOutages': ['domain-controllers']");
+        hold("hv-1");
+        listsVms("hv-1", stopped("dc-1"));
+        listsVms("hv-2", stopped("dc-1"), running("dc-2"));
+        settle();
+
+        assertThat(slot("hv-2", "cau")).isEqualTo("NODE_DOWN");
+    }
+
+    @Test
+    void aHostDoesNotWaitForItsOwnRestartBecauseOfAPossibleCopyThatIsOff() {
+        createHosts("'allowOutages': ['domain-controllers']");
+        hold("hv-1");
+        switchOff("dc-1");
+        switchOff("dc-2");
+        listsVms("hv-1", stopped("dc-1"));
+        listsVms("hv-2", stopped("dc-1"), stopped("dc-2"));
+        settle();
+        Command first = command("hv-2");
+
+        settle(Duration.ofMinutes(20));
+
+        assertThat(command("hv-2")).isEqualTo(first);
+        assertThat(slot("hv-2", "agent")).isEqualTo("GRANTED");
     }
 
     @Test
