@@ -552,10 +552,14 @@ final class LiveDecisions {
                 .toList();
     }
 
-    /// A withheld command also has to meet the conditions for a new one.
+    /// A withheld command also has to meet the conditions for a new one. An overdue verdict does not interrupt a step,
+    /// because it usually arrives before that is done.
     private Optional<Obstacle> objection(UnitDecider planner, UnitSnapshot unit) {
         Command open = unit.state().open();
-        boolean awaitsVerdict = open.isWithheld() && open.action() == Command.Action.INSTALL && isVerdictOverdue();
+        boolean awaitsVerdict = open.isWithheld()
+                && open.action() == Command.Action.INSTALL
+                && !steps.awaitsAnswer(open)
+                && isVerdictOverdue();
         return steps.objection(unit, planner)
                 .or(() -> new WaitReasons(planner).objection(unit, minute))
                 .or(() -> awaitsVerdict ? Optional.of(HealthGate.OVERDUE) : Optional.empty());

@@ -171,6 +171,11 @@ public final class StepGate {
         return answeredUnits.contains(unit);
     }
 
+    /// Whether a script is still to answer a step of the command.
+    public boolean awaitsAnswer(Command withheld) {
+        return runs.of(withheld).stream().anyMatch(run -> run.offersBefore(minute));
+    }
+
     /// Why the unit's withheld command has to be withdrawn, beside the reasons that apply to every command.
     public Optional<Obstacle> objection(UnitSnapshot unit, UnitDecider planner) {
         Command open = unit.state().open();

@@ -9,6 +9,7 @@ import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.planner.action.HealthVerdicts;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.machine.StepAnswer;
@@ -75,6 +76,23 @@ class StepsTest extends HostStory {
 
         settle(Duration.ofMinutes(1));
         assertThat(open()).containsExactly("web-1 " + HOTPATCH, "web-2 " + HOTPATCH);
+    }
+
+    @Test
+    void anOverdueVerdictDoesNotInterruptAStepButKeepsItsUpdateFromTheAgent() {
+        create(SNAPSHOT, "'healthFindings': 'hold'");
+        servers("web", 1);
+        settle();
+        Item offered = fetch().getFirst();
+
+        new HealthVerdicts(fleet.context()).signalsArrived(true);
+        fleet.context().state().restraints().wakeAll(fleet.minute());
+        settle(Duration.ofMinutes(1));
+        assertThat(fetch()).containsExactly(offered);
+
+        answer("web-1", DONE);
+        assertThat(issued).isEmpty();
+        assertThat(fetch()).extracting(Item::phase).containsExactly(Phase.AFTERWARDS);
     }
 
     @Test
