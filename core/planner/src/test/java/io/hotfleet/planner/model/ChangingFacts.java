@@ -159,6 +159,7 @@ record ChangingFacts(Simulation simulation, World world, Dice dice) {
     }
 
     private boolean hasCommand(Machine machine) {
-        return world.fleet.feed().stream().anyMatch(command -> command.machine() == machine.number);
+        return world.fleet.feed().stream().anyMatch(command -> command.machine() == machine.number)
+                || world.withheld(machine).isPresent();
     }
 }

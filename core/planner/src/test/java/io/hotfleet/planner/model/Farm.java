@@ -194,7 +194,8 @@ final class Farm {
                 || isUnavailable(member)
                 || world.backups.isMissing(member)
                 || member.seq > member.seqInLastRound
-                || mayRestart(member);
+                || mayRestart(member)
+                || world.withheld(member).filter(Command::restart).isPresent();
     }
 
     /// Without heartbeats, only a report ends the wait for a restart that was withdrawn.

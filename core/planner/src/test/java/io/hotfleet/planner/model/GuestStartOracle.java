@@ -91,6 +91,7 @@ final class GuestStartOracle {
         return restart != null
                 && restart.isCertain
                 && host.up
+                && host.job == null
                 && world.now >= host.bootedAt + START_MINUTES + SLACK_MINUTES;
     }
 

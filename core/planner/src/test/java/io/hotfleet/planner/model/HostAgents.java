@@ -352,6 +352,9 @@ final class HostAgents {
         if (server.isRestarting()) {
             if (!world.has(Feature.DECLARED_PLACEMENTS) && server.cluster == null) {
                 send(server, List.of());
+            } else if (server.startsGuestsAt > world.now) {
+                // After a start, an agent reports every change of its list.
+                listGuests(server);
             }
             finish(server);
         } else if (server.job != null) {

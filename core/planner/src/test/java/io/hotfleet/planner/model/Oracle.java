@@ -34,6 +34,9 @@ final class Oracle {
     private final Map<Machine, Listed> restarts = new HashMap<>();
     private long lastCommand;
 
+    /// The machines whose command waited for its steps after the last round.
+    private List<Machine> withheld = List.of();
+
     /// When the feed last had a restart for a machine, and the number of the machine's last report then.
     private record Listed(Command command, long minute, int seq) {}
 
@@ -61,7 +64,10 @@ final class Oracle {
                 lastCommand = command.id();
                 world.log("  command for", machine, command);
                 checkIssued(machine, command);
-                world.roles.checkSoak(machine, command);
+                // A soak that has begun during a command's steps does not withdraw it.
+                if (!withheld.contains(machine)) {
+                    world.roles.checkSoak(machine, command);
+                }
                 world.monitoring.checkIssued(machine, command);
                 world.others.checkIssued(machine, command, feed);
             }
@@ -70,6 +76,11 @@ final class Oracle {
             }
         }
         world.farm.afterRound(feed);
+        withheld = world.hasSteps()
+                ? world.machines.stream()
+                        .filter(machine -> world.withheld(machine).isPresent())
+                        .toList()
+                : List.of();
     }
 
     private void checkMachines() {

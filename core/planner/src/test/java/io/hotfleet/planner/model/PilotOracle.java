@@ -21,6 +21,9 @@ final class PilotOracle {
     /// The machines that have been missing in the middle of an installation, which counts as harm after an undo.
     private final Set<Machine> lost = new HashSet<>();
 
+    /// The rollouts that have been seen under a suspicion.
+    private final Set<String> suspected = new HashSet<>();
+
     PilotOracle(World world, RingOracle rings) {
         this.world = world;
         this.rings = rings;
@@ -29,6 +32,9 @@ final class PilotOracle {
     void observe(Rollout rollout) {
         Set<Integer> now = rollout.clearance().ahead();
         Set<Integer> before = ahead.put(rollout.key().id().value(), now);
+        // Each answer of a step causes a round, so a stand-in and a later suspicion can be seen together.
+        boolean wasUnsuspected = rollout.clearance().suspicion() == null
+                || (suspected.add(rollout.key().id().value()) && world.hasSteps());
         for (Machine machine : world.machines) {
             if (machine.off && machine.work != null && rollout.state().undoes()) {
                 lost.add(machine);
@@ -39,8 +45,7 @@ final class PilotOracle {
                         !machine.evidence.isEmpty()
                                 || machine.work != null
                                 || lost.contains(machine)
-                                || (mayStandIn(machine, rollout)
-                                        && rollout.clearance().suspicion() == null),
+                                || (mayStandIn(machine, rollout) && wasUnsuspected),
                         "only harmed machines and stand-ins go ahead",
                         machine);
             }

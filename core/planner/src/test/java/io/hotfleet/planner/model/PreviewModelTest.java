@@ -240,11 +240,20 @@ class PreviewModelTest {
                 .toList());
     }
 
-    private static Set<String> differing(List<Work> one, List<Work> other) {
+    /// Only the beginning counts: a cluster's last node needs no time to hand over its roles, but has not moved.
+    private static Set<String> differing(List<Work> before, List<Work> after) {
+        List<Work> one = beginnings(before);
+        List<Work> other = beginnings(after);
         return new TreeSet<>(Stream.concat(one.stream(), other.stream())
                 .filter(work -> !one.contains(work) || !other.contains(work))
                 .map(Work::machine)
                 .toList());
+    }
+
+    private static List<Work> beginnings(List<Work> done) {
+        return done.stream()
+                .map(work -> new Work(work.machine(), work.kb(), work.restart(), work.start(), work.start()))
+                .toList();
     }
 
     private static Instant lastEnd(Trial trial, long now) {

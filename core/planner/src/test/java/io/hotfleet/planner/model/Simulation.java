@@ -5,6 +5,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.intake.NotOffered;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.restart.RestartSlot;
@@ -209,7 +210,19 @@ final class Simulation {
             boolean pauses = world.machines.stream()
                     .filter(other -> world.isPilot(other) || world.unit(machine).contains(other))
                     .anyMatch(other -> other.lastDeferral + DEFERRAL_MINUTES_MAX > world.now);
-            Violation.check(before.contains(command) || pauses, "nothing sleeps with work to do", machine);
+            Violation.check(
+                    before.contains(command) || pauses || hasJustMissedItsWindow(machine),
+                    "nothing sleeps with work to do",
+                    machine);
         }
+    }
+
+    /// That is noticed at the machine's next review, which a wake brings forward.
+    private boolean hasJustMissedItsWindow(Machine machine) {
+        Mark.Event missed = world.fleet.with(in -> {
+            int unit = in.topology().unitNumberOf(machine.number);
+            return in.load(List.of(unit)).get(unit).node(machine.number).marks().first(Mark.Kind.MISSED_WINDOW);
+        });
+        return missed != null && missed.at() == world.now;
     }
 }

@@ -180,7 +180,7 @@ final class StepOracle {
                 if (attempt.filter(one -> one.answer == null).isPresent()) {
                     coverage.judged(Coverage.Rule.STEP_OF_UNDO_UNANSWERED);
                 }
-            } else {
+            } else if (hasSteps()) {
                 coverage.judged(Coverage.Rule.STEP_BEFORE_DELIVERY);
                 check(isDone(step, machine), "no update is delivered before its steps", machine, step.name());
             }

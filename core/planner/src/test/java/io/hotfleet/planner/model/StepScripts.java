@@ -9,6 +9,7 @@ import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.StepAnswer.Result;
 import io.hotfleet.planner.model.StepRoutes.Item;
 import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.registry.FleetDeclaration;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.step.StepItems.Phase;
 import java.lang.reflect.InvocationHandler;
@@ -98,6 +99,7 @@ final class StepScripts implements InvocationHandler {
                 return hasFaults ? Minutes.NEVER : oracle.nextDeadline();
             }
             case "setPolicy" -> arguments[0] = withSteps((Policy) arguments[0]);
+            case "apply" -> makeWayFor((FleetDeclaration) arguments[0]);
             case "report" -> oracle.reporting((NodeReport) arguments[0]);
             default -> {}
         }
@@ -105,6 +107,13 @@ final class StepScripts implements InvocationHandler {
             return method.invoke(fleet, arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
+        }
+    }
+
+    /// A file is refused if it chooses another installer while the fleet has steps that were set elsewhere.
+    private void makeWayFor(FleetDeclaration file) {
+        if (file.policy().installer() == Policy.Installer.EXTERNAL) {
+            fleet.setPolicy(fleet.with(LiveContext::policy).with(PolicySetting.STEPS, null));
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -292,5 +293,20 @@ final class World {
     /// Whether the service has reason to doubt that the machine is up.
     boolean isMissing(Machine machine) {
         return machine.signedOff || (heartbeats && machine.lastSeen < Math.max(outageEnded, now - HEARTBEAT_MINUTES));
+    }
+
+    boolean hasSteps() {
+        return fleet.with(in -> !in.policy().allSteps().isEmpty());
+    }
+
+    /// A command that waits for its steps. No agent sees it yet, but it has the machine's turn.
+    Optional<Command> withheld(Machine machine) {
+        return fleet.with(in -> {
+            int unit = in.topology().unitNumberOf(machine.number);
+            return in.load(List.of(unit)).values().stream()
+                    .flatMap(snapshot -> Stream.ofNullable(snapshot.state().open()))
+                    .filter(command -> command.isWithheld() && command.machine() == machine.number)
+                    .findAny();
+        });
     }
 }
