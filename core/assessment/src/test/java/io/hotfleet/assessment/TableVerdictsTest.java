@@ -177,10 +177,16 @@ class TableVerdictsTest {
     void ignoredColumnsTitlesAndEncodingsChangeNoVerdict(long seed) {
         Random random = new Random(seed);
         List<List<String>> table = table(random);
-        List<MachineLine> clean = check(Sources.text("t.csv", csv(table, ";", "\n")));
+        List<MachineLine> narrow = check(Sources.text("t.csv", csv(table, ";", "\n")));
 
         addIgnoredColumns(table, random);
-        assertThat(check(Sources.text("t.csv", csv(table, ";", "\n")))).isEqualTo(clean);
+        List<MachineLine> clean = check(Sources.text("t.csv", csv(table, ";", "\n")));
+        // Servers with similar names and the same cell may be guessed to be partners. No server may lose its own.
+        assertThat(clean)
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("related")
+                .isEqualTo(narrow);
+        assertThat(clean)
+                .containsAll(narrow.stream().filter(MachineLine::related).toList());
 
         for (int titles = random.nextInt(4); titles > 0; titles--) {
             table.addFirst(List.of(pick(TITLES, random).split(";", -1)));
