@@ -281,6 +281,7 @@ class BadUpdateCasesTest {
                 .dropWhile(line -> !line.startsWith("policy:"))
                 .takeWhile(line -> line.startsWith("policy:") || !line.matches("[a-z].*"))
                 .collect(Collectors.joining("\n"));
-        return MACHINES + policy;
+        // The cases take place before the vendor has listed their issues.
+        return MACHINES + policy + "\n  knownIssues: warn";
     }
 }

@@ -7,8 +7,10 @@ import static io.hotfleet.rehearsal.stress.StressRuns.run;
 import static io.hotfleet.rehearsal.stress.StressRuns.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.rehearsal.scenario.EndedScenario;
+import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressReport.Subject;
@@ -130,15 +132,28 @@ class VirtualEstateStressTest {
                         .filter(one -> one.isQuiet() || one.reducesMargin() || one.minute() > one.from())
                         .toList());
 
-                boolean stops = !grid.night
-                        .losses(grid.night.with(failure, moment, moment.minute()))
-                        .isEmpty();
+                EndedScenario run = grid.night.with(failure, moment, moment.minute());
+                if (moment.isOnset() && preventsARestart(run, moment)) {
+                    continue;
+                }
+                boolean stops = !grid.night.losses(run).isEmpty();
 
                 assertThat(grid.stops(failure, moment))
                         .as("%s: %s at %s%n%s", bed.name(), failure, moment, estate.file())
                         .isEqualTo(stops);
             }
         }
+    }
+
+    /// In a run, a failure comes before a restart of the same minute. The count assumes the worse order.
+    private static boolean preventsARestart(EndedScenario run, Moment moment) {
+        Instant at = Minutes.instant(moment.minute());
+        return moment.phases().entrySet().stream()
+                .filter(phase -> phase.getValue() == Moment.Phase.RESTARTS)
+                .anyMatch(phase -> run.logs().get(phase.getKey()).periods().stream()
+                        .filter(period -> period.activity() != ClusterTimeline.Activity.INSTALLING)
+                        .noneMatch(period ->
+                                !period.from().isAfter(at) && period.to().isAfter(at)));
     }
 
     private static FailureGrid.Grade promised(StressReport.Advice advice) {
