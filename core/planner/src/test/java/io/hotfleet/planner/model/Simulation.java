@@ -211,7 +211,7 @@ final class Simulation {
                     .filter(other -> world.isPilot(other) || world.unit(machine).contains(other))
                     .anyMatch(other -> other.lastDeferral + DEFERRAL_MINUTES_MAX > world.now);
             Violation.check(
-                    before.contains(command) || pauses || hasJustMissedItsWindow(machine),
+                    before.contains(command) || pauses || (world.hasSteps() && hasJustMissedItsWindow(machine)),
                     "nothing sleeps with work to do",
                     machine);
         }
