@@ -143,7 +143,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
     @Override
     public void register(MachineSpec machine) {
         names.add(machine.name());
-        put("/machines", List.of(SpecBodies.body(machine)));
+        put("/machines?anyTime=true", List.of(SpecBodies.body(machine)));
         if (machine.domain() != null) {
             // It is a fact, which no registration states.
             reportFacts(names.size(), new Membership.Reported(List.of(), null, null, null, machine.domain()));
@@ -348,7 +348,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
     public Optional<DeclarationResult> apply(FleetDeclaration declaration) {
         ObjectNode body = json.valueToTree(SpecBodies.body(declaration));
         body.put("yes", true).putPOJO("overwriteEdits", declaration.choices().overwritten());
-        Api.Answer answer = Api.put(driver.path("/declaration?prune=" + declaration.prunes()), body);
+        Api.Answer answer = Api.put(driver.path("/declaration?anyTime=true&prune=" + declaration.prunes()), body);
         if (answer.status() == 409 && answer.body().path("type").asText().endsWith("machine-busy")) {
             return Optional.empty();
         }

@@ -8,8 +8,8 @@ import io.hotfleet.planner.month.DecisionStep;
 import io.hotfleet.planner.month.MonthDecisions;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.Remark;
-import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,20 +33,34 @@ record MonthChoices(World world, Operator operator) {
         if (!isKnownToTheOracles(decision, option)) {
             return false;
         }
-        List<Rollout> before = world.rollouts();
+        List<List<Object>> before = rollouts();
         Violation.check(!send(decision, option, alone, "outdated"), "an outdated decision is refused", option);
-        Violation.check(world.rollouts().equals(before), "an outdated decision changes nothing", option);
+        Violation.check(rollouts().equals(before), "an outdated decision changes nothing", option);
 
         Set<Machine> chosenBefore = withCumulativeChosen(option);
         boolean isDone = send(decision, option, alone, option.digest());
         world.log("decide", decision.rollout(), option.steps(), isDone ? "" : "is refused");
         if (!isDone) {
-
             return true;
         }
         world.coverage.judged(Coverage.Rule.DECISION);
         option.steps().forEach(step -> note(step, option, chosenBefore));
         return true;
+    }
+
+    /// What a decision can change. A rollout has an array, so it does not equal its copy from a database.
+    private List<List<Object>> rollouts() {
+        return world.rollouts().stream()
+                .map(one -> Arrays.<Object>asList(
+                        one.key(),
+                        one.state(),
+                        one.version(),
+                        Arrays.toString(one.accepted()),
+                        one.rings(),
+                        one.findings(),
+                        one.clearance(),
+                        one.harm()))
+                .toList();
     }
 
     /// They follow an update that the catalogue lacks only through the operator's single actions.

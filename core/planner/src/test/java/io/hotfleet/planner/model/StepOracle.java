@@ -35,6 +35,10 @@ final class StepOracle {
     private final Set<String> skips = new HashSet<>();
 
     private final Map<Long, Undo> undos = new HashMap<>();
+
+    /// By machine, the id of its last withheld command.
+    private final Map<String, Long> lastWithheld = new HashMap<>();
+
     private long lastCommand;
 
     /// One "before", as a script has seen it.
@@ -164,9 +168,14 @@ final class StepOracle {
                 checkDelivered(command);
             }
         }
-        openCommands().stream()
-                .filter(command -> command.isWithheld() && command.action() == Command.Action.UNINSTALL)
-                .forEach(this::checkWithheldUndo);
+        for (Command command : openCommands()) {
+            if (command.isWithheld()) {
+                lastWithheld.put(name(command), command.id());
+                if (command.action() == Command.Action.UNINSTALL) {
+                    checkWithheldUndo(command);
+                }
+            }
+        }
     }
 
     private void checkDelivered(Command command) {
@@ -208,12 +217,13 @@ final class StepOracle {
                 || (step.continuesUnanswered() && !answer.equals(Optional.of(Result.NOT_YET)));
     }
 
-    /// The machine's last attempt, unless it has been undone or has served another command.
+    /// The machine's last attempt, unless it has been undone or belongs to another command.
     private Optional<Attempt> present(UpdateStep step, String machine) {
         return attempts.values().stream()
                 .filter(attempt -> attempt.item.step().equals(step.name())
                         && attempt.item.machine().equals(machine))
                 .reduce((earlier, later) -> later)
+                .filter(attempt -> attempt.item.id().startsWith(lastWithheld.get(machine) + "-"))
                 .filter(attempt -> !attempt.isUndone && attempt.command == 0);
     }
 
