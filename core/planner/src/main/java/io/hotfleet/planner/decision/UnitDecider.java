@@ -23,6 +23,7 @@ import io.hotfleet.planner.restart.TurnOrder;
 import io.hotfleet.planner.ring.OtherGate;
 import io.hotfleet.planner.selection.UpdateSelector;
 import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.unit.UnitSource;
 import io.hotfleet.planner.unit.Work;
 import io.hotfleet.planner.wait.Decision;
 import io.hotfleet.planner.wait.Decision.Act;
@@ -78,6 +79,7 @@ public final class UnitDecider {
     final WorkTiming timing;
 
     private final Policy policy;
+    private final OtherGate trials;
     private final List<Pass> passes = new ArrayList<>(PASSES);
     private final WindowExemptions exemptions;
 
@@ -109,6 +111,7 @@ public final class UnitDecider {
     public UnitDecider(UpdateSelector selector, RestartRules rules, OtherGate trials) {
         this.selector = selector;
         this.rules = rules;
+        this.trials = trials;
         this.policy = selector.plan().definition().policy();
         if (selector.plan().blocks().isEmpty()) {
             passes.remove(Pass.REMOVAL);
@@ -128,6 +131,16 @@ public final class UnitDecider {
         UnitDecider other = new UnitDecider(selector, rules);
         other.passes.removeAll(List.of(Pass.WINDOWS, Pass.OTHERS));
         return other;
+    }
+
+    /// Decides as if the other units were in these states.
+    public UnitDecider among(UnitSource units) {
+        return new UnitDecider(selector, rules.among(units), trials);
+    }
+
+    /// Whether the node has anything to do, whatever keeps it from that.
+    public boolean hasWork(UnitSnapshot unit, int machine, long minute) {
+        return passes.stream().anyMatch(pass -> work(unit, unit.indexOf(machine), minute, pass) != null);
     }
 
     public Decision decide(UnitSnapshot unit, long minute) {

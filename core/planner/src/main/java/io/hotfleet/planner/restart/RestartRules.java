@@ -5,6 +5,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.unit.UnitSource;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
@@ -49,6 +50,12 @@ public record RestartRules(
 
     public static RestartRules alone(FleetDefinition fleet, Restraints restraints, long graceMinutes) {
         return new RestartRules(fleet, restraints, RelatedMachines.none(), Set.of(), Set.of(), graceMinutes);
+    }
+
+    /// The same rules, if the related units were in these states.
+    public RestartRules among(UnitSource units) {
+        RelatedMachines others = new RelatedMachines(related.dependencies(), units);
+        return new RestartRules(fleet, restraints, others, silent, neverSeen, granted, graceMinutes);
     }
 
     /// Why the machine may not go down; null if it may.

@@ -88,6 +88,7 @@ final class LiveDecisions {
     private final OtherTrials trials;
     private final InterruptionWatch interruptions;
     private final StepGate steps;
+    private final HiddenTrouble trouble;
     private final List<Command> commands = new ArrayList<>();
     private final Map<Integer, @Nullable Obstacle> holds = new HashMap<>();
     private final Set<Integer> deferred = new HashSet<>();
@@ -126,6 +127,7 @@ final class LiveDecisions {
         this.liveness = liveness;
         this.withdrawals = in.state().withdrawals();
         this.steps = new StepGate(in, units, nearby);
+        this.trouble = new HiddenTrouble(in, units, nearby);
     }
 
     void awaitCount() {
@@ -193,6 +195,7 @@ final class LiveDecisions {
         Map<Integer, UnitState> asleep = wake(sleeping);
         steps.review();
         UnitDecider planner = planner(rollouts);
+        steps.endNeedlessDelays(planner);
         new HoldReview(in, rollouts, planner.rules(), units).run();
         interruptions.review(new Reconnections(planner.rules()));
         List<String> withdrawn = new ArrayList<>();
@@ -606,9 +609,8 @@ final class LiveDecisions {
                 }
                 return await(planner, after);
             }
-            holds.put(
-                    now.unit().number(),
-                    decision instanceof Decision.Hold hold ? new Obstacle(hold.code(), hold.message()) : null);
+            Obstacle shown = decision instanceof Decision.Hold hold ? new Obstacle(hold.code(), hold.message()) : null;
+            holds.put(now.unit().number(), trouble.behind(shown, now, planner).orElse(shown));
             now = after.due(Math.min(after.state().due(), planner.nextChange(now, at)));
         }
         more |= isUndecided(now.state());

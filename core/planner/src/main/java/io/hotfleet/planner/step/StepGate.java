@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -39,6 +40,7 @@ import java.util.function.UnaryOperator;
 /// calls it in this order:
 ///
 /// 1. [#review] takes note of answers and deadlines, and ends the steps whose command has ended.
+///    [#endNeedlessDelays] follows it.
 /// 2. [#objection] says which withheld commands have to be withdrawn, and [#withdrawn] ends their steps.
 /// 3. [#withhold] withholds a new command. [#advance] offers the next step of a withheld one, or finds none left, after
 ///    which the round delivers it and calls [#delivered].
@@ -134,6 +136,17 @@ public final class StepGate {
             }
         }
         nearby.changeMarks(changes);
+    }
+
+    /// A machine that has lost its work, for example because its request has expired, no longer waits for a step.
+    public void endNeedlessDelays(UnitDecider planner) {
+        for (UnitSnapshot unit : in.policy().allSteps().isEmpty() ? List.<UnitSnapshot>of() : units.snapshots()) {
+            for (Node node : unit.nodes()) {
+                if (node.marks().first(StepDelay.class) != null && !planner.hasWork(unit, node.machine(), minute)) {
+                    removeMarks(node.machine(), StepDelay.class::isInstance);
+                }
+            }
+        }
     }
 
     private void reviewOffer(UnitSnapshot unit, StepRun run) {
@@ -278,7 +291,7 @@ public final class StepGate {
                 long latest = StepTimes.latestEnd(open, remaining, run.offer().at());
                 return Optional.of(unit.with(units.of(unit.unit()).node(open.machine()))
                         .withOpen(open.withheldUntil(latest))
-                        .due(due));
+                        .due(StepTimes.review(minute, due, fits(unit, planner))));
             }
         }
         return Optional.empty();
@@ -298,8 +311,7 @@ public final class StepGate {
     private StepRun offer(UnitSnapshot unit, List<UpdateStep> remaining, UnitDecider planner) {
         Command open = unit.state().open();
         UpdateStep step = remaining.getFirst();
-        long deadline = StepTimes.deadline(open, remaining, minute, delivery -> planner.overrun(unit, delivery)
-                .isEmpty());
+        long deadline = StepTimes.deadline(open, remaining, minute, fits(unit, planner));
         StepRun offered = StepRun.offered(new StepRun.Offer(
                 open.id(),
                 step.name(),
@@ -316,6 +328,10 @@ public final class StepGate {
                 .orElse(offered);
         runs.put(run);
         return run;
+    }
+
+    private static LongPredicate fits(UnitSnapshot unit, UnitDecider planner) {
+        return delivery -> planner.overrun(unit, delivery).isEmpty();
     }
 
     /// A step that has been passed now is no longer the machine's trouble.

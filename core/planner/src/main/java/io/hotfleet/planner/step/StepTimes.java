@@ -30,6 +30,15 @@ final class StepTimes {
         return minute + step.takesMinutes() + patience;
     }
 
+    /// When to look at a command again: at the end of its step, or as soon as it can no longer be delivered.
+    static long review(long minute, long stepEnds, LongPredicate fits) {
+        long review = stepEnds;
+        while (review - 1 > minute && !fits.test(review - 1)) {
+            review--;
+        }
+        return review;
+    }
+
     private static int patience(Command command) {
         return command.action() == Command.Action.UNINSTALL ? 0 : PATIENCE_MINUTES;
     }

@@ -6,12 +6,15 @@ import static io.hotfleet.planner.machine.StepAnswer.Result.NOT_YET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.HealthVerdicts;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
+import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.machine.StepAnswer;
 import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.model.MemoryStepRoutes;
@@ -310,6 +313,66 @@ class StepsTest extends HostStory {
         assertThat(problems(ProblemKind.STEP_OVERDUE)).containsExactly("web-1");
         steps().skip("web-1", "snapshot", Phase.AFTERWARDS);
         assertThat(problems(ProblemKind.STEP_OVERDUE)).isEmpty();
+    }
+
+    @Test
+    void aMachineWhoseRequestHasEndedNoLongerWaitsForItsStep() {
+        installed = HOTPATCH;
+        create(SNAPSHOT);
+        servers("web", 1);
+        settle();
+        submit("restart", RequestAction.RESTART, "web-1");
+        settle();
+        answer("web-1", FAILED);
+        assertThat(problems(ProblemKind.STEP_FAILED)).containsExactly("web-1");
+
+        requests().cancel("restart", "operator");
+        settle();
+
+        assertThat(problems(ProblemKind.STEP_FAILED)).isEmpty();
+        assertThat(node("web-1").marks().troubledSince()).isEqualTo(Minutes.NEVER);
+    }
+
+    @Test
+    void aCommandIsWithdrawnAsSoonAsItsStepHasMadeItTooLate() {
+        window = MaintenanceWindow.parse("wednesday 12:00 1 UTC");
+        create(SNAPSHOT);
+        servers("web", 1);
+        now = Instant.parse("2025-02-12T12:45:00Z");
+        settle(Duration.ZERO);
+        assertThat(fetch()).extracting(Item::phase).containsExactly(Phase.BEFORE);
+
+        assertThat(Minutes.instant(fleet.nextDue())).isBefore("2025-02-12T13:00:00Z");
+        settle(Duration.ofMinutes(fleet.nextDue() - fleet.minute()));
+
+        assertThat(fetch()).extracting(Item::phase).containsExactly(Phase.AFTERWARDS);
+    }
+
+    @Test
+    void aCommandThatPassesATroubledPilotDoesNotHideThatTrouble() {
+        create(SNAPSHOT, """
+                'rings': [{'name': 'pilot', 'sharePercent': 0, 'machines': ['old', 'first']},
+                          {'name': 'dmz', 'sharePercent': 0, 'machines': ['web']},
+                          {'name': 'broad', 'sharePercent': 100}]""");
+        older("old", null);
+        register(null, List.of("first", "web", "off"));
+        notEligible("first");
+        notEligible("web");
+        fleet.register(new MachineGroup("one", MachineGroup.Kind.GENERAL, List.of("old", "web")));
+        fleet.register(new MachineGroup("other", MachineGroup.Kind.GENERAL, List.of("old", "off")));
+        switchOff("off");
+        settle();
+        answer("first", DONE);
+        finish("first");
+        settle();
+        List<Item> offered = fetch();
+
+        settle(Duration.ofMinutes(1));
+        assertThat(obstacle("old")).isEqualTo("NODE_DOWN");
+        assertThat(fetch()).isEqualTo(offered);
+
+        answer("web", DONE);
+        assertThat(open()).containsExactly("web " + CUMULATIVE + " restart");
     }
 
     @Test
