@@ -74,7 +74,7 @@ class PostgresLiveStateTest extends LiveStateContract {
     }
 
     private void traceOfBoth(History history) {
-        List<String> expected = history.trace(MemoryFleetUnderTest::hurrying);
+        List<String> expected = history.trace(MemoryFleetUnderTest::withOwnClock);
         List<String> stored = history.trace(this::create);
 
         int first = Arrays.mismatch(expected.toArray(), stored.toArray());

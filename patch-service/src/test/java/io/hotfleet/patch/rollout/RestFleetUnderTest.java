@@ -214,6 +214,12 @@ final class RestFleetUnderTest implements FleetUnderTest {
     @Override
     public void requireFix(int machine) {
         Seeds.requireFix(driver.id(), List.of(name(machine)));
+        with(in -> {
+            // As in a rehearsal, the unit decides in the first minute that has had no round.
+            int[] unit = {in.topology().unitNumberOf(machine)};
+            in.state().restraints().wakeUnits(unit, in.state().position().clock());
+            return null;
+        });
     }
 
     @Override

@@ -15,11 +15,8 @@ import java.util.List;
 @Unremovable
 public record Seeds(LiveFleets live, EntitlementVerifier verifier, EntitlementService entitlements) {
     private static final String FIX = """
-            with fixed as (
-              update node n set fix = 1 from machine m
-              where n.fleet = $1 and (m.fleet, m.machine) = (n.fleet, n.machine) and m.name = any($2) and n.fix = 0
-              returning m.unit)
-            update unit set due = least(due, $3) where fleet = $1 and unit in (select unit from fixed)""";
+            update node n set fix = 1 from machine m
+            where n.fleet = $1 and (m.fleet, m.machine) = (n.fleet, n.machine) and m.name = any($2) and n.fix = 0""";
 
     /// Signs the claims, and stores them as a renewal does.
     public static void entitle(String fleet, String claims) {
@@ -29,10 +26,9 @@ public record Seeds(LiveFleets live, EntitlementVerifier verifier, EntitlementSe
                 new FleetId(fleet), in -> seeds.entitlements.renew(in.sql(), in.row(), verified, Long.MAX_VALUE));
     }
 
-    /// The machines need a restart for changed settings, as those of a rehearsal do.
+    /// The machines need a restart for changed settings, as those of a rehearsal do. It wakes no unit.
     public static void requireFix(String fleet, List<String> machines) {
         Seeds seeds = Arc.container().instance(Seeds.class).get();
-        seeds.live.run(new FleetId(fleet), in -> in.sql()
-                .write(FIX, in.fleet(), machines.toArray(String[]::new), (int) in.minute()));
+        seeds.live.run(new FleetId(fleet), in -> in.sql().write(FIX, in.fleet(), machines.toArray(String[]::new)));
     }
 }

@@ -82,6 +82,24 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
         return fleet;
     }
 
+    /// The same with a clock of its own, as a test gives it to a fleet of patch-service. Such a fleet waits longer
+    // before
+    /// it reports that a machine is not back.
+    public static FleetUnderTest withOwnClock(FleetDefinition plain, List<Release> releases, Instant start) {
+        FleetDefinition definition = new FleetDefinition(
+                plain.strategy(),
+                plain.from(),
+                plain.to(),
+                plain.seed(),
+                plain.policy(),
+                plain.assumptions(),
+                plain.releases(),
+                new FleetDefinition.Pace(start, null, null),
+                plain.heartbeatSeconds(),
+                plain.rebootTimeoutSeconds());
+        return hurrying(definition, releases, start);
+    }
+
     /// Runs each round that a simulation would omit, and checks that it changes no decision.
     public static FleetUnderTest checkingOmittedRounds(
             FleetDefinition definition, List<Release> releases, Instant start) {
