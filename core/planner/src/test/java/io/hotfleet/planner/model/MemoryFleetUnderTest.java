@@ -83,8 +83,7 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
     }
 
     /// The same with a clock of its own, as a test gives it to a fleet of patch-service. Such a fleet waits longer
-    // before
-    /// it reports that a machine is not back.
+    /// before it reports that a machine is not back.
     public static FleetUnderTest withOwnClock(FleetDefinition plain, List<Release> releases, Instant start) {
         FleetDefinition definition = new FleetDefinition(
                 plain.strategy(),
