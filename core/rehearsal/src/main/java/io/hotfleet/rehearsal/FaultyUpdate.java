@@ -92,7 +92,7 @@ public final class FaultyUpdate implements Conditions, VirtualTime.Observer {
         this.site = new SimulatedSite(
                 time, PlannerInput.durations(input.fleet(), input.seed()), SimulatedSite.Reporting.EVERYTHING, this);
         this.harm = new UpdateHarm(input, time, List.of(fault), this::struck);
-        this.watch = new HealthWatch(input, fleet, this::signals);
+        this.watch = new HealthWatch(fleet, this::signals);
         catalogue.products().stream()
                 .flatMap(product -> catalogue.outOfBand(product).stream())
                 .filter(release -> release.appears().isAfter(faulty.appears())

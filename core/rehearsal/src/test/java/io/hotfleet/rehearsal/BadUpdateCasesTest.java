@@ -196,7 +196,6 @@ class BadUpdateCasesTest {
                 PlannerInput.entitled(input, plan.vendor().catalogue().overlaid(plan.overlay()));
         VirtualTime time = new VirtualTime(fleet);
         HealthWatch watch = new HealthWatch(
-                input,
                 fleet,
                 (machine, hour) -> observe(input.names()[SimulationInput.indexOfNumber(machine)], hour, List.of()));
         Stream.iterate(period.start(), period.settled()::isAfter, day -> day.plus(Duration.ofDays(1)))

@@ -3,24 +3,20 @@ package io.hotfleet.patch.health;
 import io.hotfleet.api.RolloutHealth;
 import io.hotfleet.api.RolloutHealth.FindingView;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.health.HealthAnalysis;
 import io.hotfleet.health.HealthFinding;
 import io.hotfleet.health.HealthReport;
 import io.hotfleet.health.HealthWords;
 import io.hotfleet.health.Observation;
-import io.hotfleet.health.Subject;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.progress.WatchedMachines.Machine;
+import io.hotfleet.rehearsal.health.RolloutAnalysis;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,21 +36,11 @@ final class RolloutJudge {
     private static final int FINDINGS_MAX = 100;
     private static final int ID_CHARACTERS = 10;
 
-    /// How long after the watch a finding can lapse. Then the time before the installation begins to expire.
-    static final long LAPSE_MINUTES = Duration.ofDays(6).toMinutes();
-
-    /// An agent sends an hour after its end.
-    private static final Duration CURRENT = Duration.ofHours(3);
-
     private final Map<String, Machine> machines = new LinkedHashMap<>();
     private final RolloutHealth previous;
     private final Set<String> dismissed;
     private final Instant now;
-    private final Duration watch;
-    private final List<String> everyday;
-
-    /// The updated machines that are still watched and still send signals.
-    private final Set<String> observed = new HashSet<>();
+    private final Policy policy;
 
     /// Of a very large fleet it takes the pilots and a fixed sample of the others.
     RolloutJudge(List<Machine> watched, RolloutHealth previous, Set<String> dismissed, Instant now, Policy policy) {
@@ -67,8 +53,7 @@ final class RolloutJudge {
         this.previous = previous;
         this.dismissed = dismissed;
         this.now = now;
-        this.watch = policy.signalWatch();
-        this.everyday = policy.everyday();
+        this.policy = policy;
     }
 
     /// Reads and unpacks each machine's days once for all rollouts, and holds the analyses of one product at a time.
@@ -80,7 +65,7 @@ final class RolloutJudge {
         for (List<RolloutJudge> ofProduct : judges.values().stream()
                 .collect(Collectors.groupingBy(RolloutJudge::product))
                 .values()) {
-            Map<RolloutJudge, HealthAnalysis> analyses = new HashMap<>();
+            Map<RolloutJudge, RolloutAnalysis> analyses = new HashMap<>();
             ofProduct.forEach(judge -> analyses.put(judge, judge.analysis()));
             ofProduct.stream()
                     .flatMap(judge -> judge.machines.values().stream().map(Machine::member))
@@ -97,10 +82,10 @@ final class RolloutJudge {
 
     private static void read(
             List<Member> some,
-            Map<RolloutJudge, HealthAnalysis> analyses,
+            Map<RolloutJudge, RolloutAnalysis> analyses,
             BiFunction<List<Integer>, Instant, Map<Integer, List<byte[]>>> signals) {
         Instant from = Collections.min(
-                analyses.values().stream().map(HealthAnalysis::from).toList());
+                analyses.values().stream().map(RolloutAnalysis::from).toList());
         Map<Integer, List<byte[]>> days =
                 signals.apply(some.stream().map(Member::number).toList(), from);
         for (Member member : some) {
@@ -114,28 +99,17 @@ final class RolloutJudge {
         return machines.values().iterator().next().member().product();
     }
 
-    private HealthAnalysis analysis() {
-        HealthAnalysis analysis = new HealthAnalysis(
+    private RolloutAnalysis analysis() {
+        return new RolloutAnalysis(
                 updateOf(machines.keySet()),
-                machines.values().stream()
-                        .map(one -> new Subject(
-                                one.member().name(),
-                                one.member().roles().stream().sorted().toList(),
-                                one.cluster(),
-                                one.updatedAt(),
-                                one.pilot(),
-                                one.kb(),
-                                one.group()))
-                        .toList(),
+                machines.values(),
+                previous.findings().stream().map(FindingView::evidence).toList(),
                 now,
-                watch,
-                everyday);
-        analysis.recall(previous.findings().stream().map(FindingView::evidence).toList());
-        return analysis;
+                policy);
     }
 
-    private RolloutHealth verdict(HealthAnalysis analysis) {
-        HealthReport report = analysis.report(_ -> true);
+    private RolloutHealth verdict(RolloutAnalysis analysis) {
+        HealthReport report = analysis.report();
         return new RolloutHealth(
                 report.verdict(),
                 false,
@@ -144,7 +118,7 @@ final class RolloutJudge {
                 report.updated(),
                 report.judged(),
                 report.others(),
-                findings(report.dismissed()),
+                findings(report.dismissed(), analysis),
                 report.notes(),
                 report.plots(),
                 report.symptomNotes(),
@@ -153,43 +127,20 @@ final class RolloutJudge {
                 report.unjudged());
     }
 
-    private void add(HealthAnalysis analysis, String name, List<Observation> hours) {
+    private void add(RolloutAnalysis analysis, String name, List<Observation> hours) {
         Machine machine = machines.get(name);
-        if (machine == null
-                || hours.isEmpty()
-                || SignalDay.of(hours.getLast().hour()) < SignalDay.of(analysis.from())) {
-            return;
-        }
-        analysis.add(
-                name,
-                hours.stream()
-                        .map(hour -> apartFromInterruptions(machine, hour))
-                        .toList());
-        if (isUpdatedWithin(watch.toMinutes() + LAPSE_MINUTES, machine, now)
-                && !machine.movedOn()
-                && hours.getLast().hour().plus(CURRENT).isAfter(now)) {
-            observed.add(machine.member().name());
+        if (machine != null
+                && !hours.isEmpty()
+                && SignalDay.of(hours.getLast().hour()) >= SignalDay.of(analysis.from())) {
+            analysis.add(machine, hours);
         }
     }
 
-    private static Observation apartFromInterruptions(Machine machine, Observation hour) {
-        long from = Minutes.of(hour.hour());
-        return machine.wasInterrupted(from, from + Duration.ofHours(1).toMinutes()) ? hour.withoutApplication() : hour;
-    }
-
-    static boolean isUpdatedWithin(long minutes, Machine machine, Instant now) {
-        Instant updatedAt = machine.updatedAt();
-        return updatedAt != null && Minutes.of(updatedAt) + minutes > Minutes.of(now);
-    }
-
-    /// An earlier finding lapses only if its machines show that it has. It stays if one of them fell silent, lost
-    /// or replaced the update or is no longer watched, because the update would otherwise spread for lack of
-    /// evidence.
-    private List<FindingView> findings(List<HealthFinding> found) {
+    private List<FindingView> findings(List<HealthFinding> found, RolloutAnalysis analysis) {
         Map<String, FindingView> byId = new LinkedHashMap<>();
         found.stream().map(this::view).forEach(one -> byId.putIfAbsent(one.id(), one));
         previous.findings().stream()
-                .filter(one -> !observed.containsAll(one.evidence().machines()))
+                .filter(one -> analysis.keeps(one.evidence()))
                 .forEach(one -> byId.putIfAbsent(one.id(), one));
         return byId.values().stream()
                 .sorted(Comparator.comparing((FindingView one) -> dismissed.contains(one.id()))

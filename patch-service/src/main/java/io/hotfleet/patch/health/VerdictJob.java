@@ -18,6 +18,7 @@ import io.hotfleet.planner.progress.WatchedMachines;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.postgres.Transaction;
+import io.hotfleet.rehearsal.health.RolloutAnalysis;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Periodic;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -189,19 +190,19 @@ final class VerdictJob implements SignalJudge {
         }
     }
 
-    /// A verdict is final once no machine with the update is watched any more. An open finding extends the watch.
+    /// A verdict is final once no machine with the update is watched any more.
     private static Work work(LiveTransaction in) {
         FleetHealth health = FleetHealth.of(in);
         Instant now = Minutes.instant(in.minute());
-        Duration watch = health.in().policy().signalWatch();
         Map<RolloutId, RolloutJudge> judges = new LinkedHashMap<>();
         for (Rollout rollout : PostgresLiveState.rolloutsOf(in)) {
-            long minutes = watch.toMinutes() + (rollout.findings().open().isEmpty() ? 0 : RolloutJudge.LAPSE_MINUTES);
-            if (rollout.state().undoes() || (rollout.state().ended() && rollout.changed() + minutes < in.minute())) {
+            Duration watch = RolloutAnalysis.watch(rollout, health.in().policy());
+            if (rollout.state().undoes()
+                    || (rollout.state().ended() && rollout.changed() + watch.toMinutes() < in.minute())) {
                 continue;
             }
             List<WatchedMachines.Machine> machines = WatchedMachines.of(health.in(), rollout);
-            if (machines.stream().anyMatch(machine -> RolloutJudge.isUpdatedWithin(minutes, machine, now))) {
+            if (machines.stream().anyMatch(machine -> RolloutAnalysis.isUpdatedWithin(watch, machine, now))) {
                 RolloutId id = rollout.key().id();
                 Set<String> dismissed = rollout.findings()
                         .dismissing(health.tables().dismissedIds())

@@ -94,7 +94,7 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
                 time, PlannerInput.durations(files, scenario.seed()), SimulatedSite.Reporting.EVERYTHING, this);
         this.licences = new Licences(files.machines(), input.period(), false);
         this.harm = new UpdateHarm(input, time, faults, struck -> watchSignals(showsInSignals));
-        this.watch = new HealthWatch(input, fleet, this::signals);
+        this.watch = new HealthWatch(fleet, this::signals);
     }
 
     /// @throws FleetInvalid if the files cannot be run, or have a fault that needs the services

@@ -1,20 +1,19 @@
 package io.hotfleet.rehearsal.simulation;
 
-import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.health.HealthAnalysis;
 import io.hotfleet.health.HealthFinding;
 import io.hotfleet.health.HealthWords;
 import io.hotfleet.health.Hours;
 import io.hotfleet.health.Observation;
-import io.hotfleet.health.Subject;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.progress.WatchedMachines;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.rehearsal.health.RolloutAnalysis;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +28,6 @@ public final class HealthWatch {
         Observation observe(int machine, int hour);
     }
 
-    private final SimulationInput input;
     private final InMemoryLiveFleet fleet;
     private final Signals signals;
     private final Map<RolloutId, Integer> judgedAt = new HashMap<>();
@@ -38,8 +36,7 @@ public final class HealthWatch {
 
     private record Occasion(RolloutId rollout, int hour) {}
 
-    public HealthWatch(SimulationInput input, InMemoryLiveFleet fleet, Signals signals) {
-        this.input = input;
+    public HealthWatch(InMemoryLiveFleet fleet, Signals signals) {
         this.fleet = fleet;
         this.signals = signals;
     }
@@ -56,11 +53,9 @@ public final class HealthWatch {
             return;
         }
         List<WatchedMachines.Machine> machines = WatchedMachines.of(fleet.context(), rollout);
-        Duration watch = input.fleet().policy().signalWatch();
-        // A finding that is open at the end of the watch may still lapse.
-        long watched = watch.toHours() + (rollout.findings().open().isEmpty() ? 0 : Hours.WEEK);
+        Duration watch = RolloutAnalysis.watch(rollout, fleet.context().policy());
         Optional<String> kb = machines.stream()
-                .filter(machine -> machine.updatedAt() != null && hour <= Hours.of(machine.updatedAt()) + watched)
+                .filter(machine -> RolloutAnalysis.isUpdatedWithin(watch, machine, now))
                 .map(WatchedMachines.Machine::kb)
                 .findFirst();
         if (kb.isEmpty()) {
@@ -79,30 +74,19 @@ public final class HealthWatch {
     }
 
     private List<HealthFinding> findings(RolloutId id, String kb, List<WatchedMachines.Machine> machines, Instant now) {
-        Policy policy = input.fleet().policy();
-        HealthAnalysis analysis = new HealthAnalysis(
-                kb, machines.stream().map(this::subject).toList(), now, policy.signalWatch(), policy.everyday());
-        analysis.recall(latest.getOrDefault(id, List.of()));
+        List<HealthFinding> previous = latest.getOrDefault(id, List.of());
+        RolloutAnalysis analysis =
+                new RolloutAnalysis(kb, machines, previous, now, fleet.context().policy());
         for (WatchedMachines.Machine machine : machines) {
             analysis.add(
-                    machine.member().name(),
+                    machine,
                     IntStream.range(Hours.of(analysis.from()), Hours.of(now))
                             .mapToObj(past -> signals.observe(machine.member().number(), past))
                             .toList());
         }
-        return analysis.findings();
-    }
-
-    private Subject subject(WatchedMachines.Machine machine) {
-        return new Subject(
-                machine.member().name(),
-                input.machine(SimulationInput.indexOfNumber(machine.member().number()))
-                        .facts()
-                        .roles(),
-                machine.cluster(),
-                machine.updatedAt(),
-                machine.pilot(),
-                machine.kb(),
-                machine.group());
+        Map<String, HealthFinding> byKey = new LinkedHashMap<>();
+        analysis.findings().forEach(finding -> byKey.put(finding.key(), finding));
+        previous.stream().filter(analysis::keeps).forEach(finding -> byKey.putIfAbsent(finding.key(), finding));
+        return List.copyOf(byKey.values());
     }
 }

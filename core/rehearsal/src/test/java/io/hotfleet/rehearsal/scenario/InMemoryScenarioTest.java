@@ -38,6 +38,17 @@ class InMemoryScenarioTest {
                 .contains("db-1", "db-2", "db-3", "stop error of the faulty update", "1 of 3 votes");
     }
 
+    /// An out-of-band hotpatch replaces the faulty one on the pilot. That the pilot recovers does not clear the first.
+    @Test
+    void aFindingStaysWhenALaterUpdateCuresItsPilot() {
+        ScenarioVerdict verdict = run("""
+                servers: ["web-[1-6]"]
+                scenario: {from: 2026-11, faulty: ["KB5131077:service+2h"]}
+                """);
+
+        assertThat(verdict.figures()).containsEntry("harmed", 1L);
+    }
+
     @Test
     void aMachineThatLosesItsHotpatchGetsTheCumulativeUpdateUnlessThePolicyHoldsIt() {
         String file = """
