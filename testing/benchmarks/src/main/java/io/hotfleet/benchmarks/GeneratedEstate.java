@@ -100,6 +100,12 @@ public final class GeneratedEstate {
         return this;
     }
 
+    /// States that the prerequisites of hotpatching are met. A real fleet does not assume that, and would wait.
+    public GeneratedEstate hotpatching() {
+        file.withObjectProperty("defaults").put("hotpatching", "enabled");
+        return this;
+    }
+
     /// Makes the monthly window a weekly one, and the broad ring one batch. Otherwise a large estate does not finish an
     /// update before the next one is released.
     public GeneratedEstate hurried() {

@@ -28,7 +28,7 @@ final class AppliedEstate {
     private AppliedEstate() {}
 
     static void start(PatchProcess patch, String fleet, GeneratedEstate estate) {
-        JsonNode rest = estate.removeBeyond(APPLIED_APPLICATIONS_MAX);
+        JsonNode rest = estate.hotpatching().removeBeyond(APPLIED_APPLICATIONS_MAX);
         String part = "--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=";
         String form = part + "\"fleet\"\r\n\r\n" + fleet + "\r\n" + part + "\"files\"; filename=\"estate.json\"\r\n\r\n"
                 + estate.json() + "\r\n--" + BOUNDARY + "--\r\n";
@@ -73,12 +73,13 @@ final class AppliedEstate {
     /// With the values that a fleet file assumes.
     private static String facts(JsonNode name, JsonNode cluster, JsonNode entry) {
         String platform = entry.path("platform").asText("on-premises");
+        String edition = platform.equals("azure") ? "datacenter-azure-edition" : "datacenter";
         return "{\"machine\": %s, \"cluster\": %s, \"facts\": %s}".formatted(name, cluster, """
-            {"product": %s, "platform": "%s", "kb": %s, "roles": %s, "edition": "datacenter", "osBuild": "released",
+            {"product": %s, "platform": "%s", "kb": %s, "roles": %s, "edition": "%s", "osBuild": "released",
              "installOption": "core", "image": "listed", "firmware": "uefi-secure-boot", "vbs": "running",
              "hotPatchTable": "on", "arc": "connected", "subscription": "active", "licence": "enabled", "optIn": true,
              "patchMode": "automatic-by-platform", "extension": "healthy", "updateSource": "windows-update"}""".formatted(
-                        entry.get("product"), platform, entry.get("kb"), entry.get("roles")));
+                        entry.get("product"), platform, entry.get("kb"), entry.get("roles"), edition));
     }
 
     private static JsonNode window(JsonNode rest, JsonNode entry) {

@@ -8,24 +8,30 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// Keeps the benchmarks of tables in step with the commands, pages and endpoints that they call. No time is judged.
+/// Keeps the benchmarks in step with the commands, pages and endpoints that they call. No time is judged.
 @Isolated
 @Tag("slow")
 class WaitsTest {
 
     @Test
     void everyWaitEndsWithItsAnswer() {
-        assertThat(bench("waits", "--runs=1")).contains("command/init", "console/decision", "the three answers");
+        assertThat(bench("waits", "--sizes=16", "--runs=1"))
+                .contains("command/init", "console/decision", "the three answers");
     }
 
     @Test
     void theYearIsMeasuredOnTheJvmWithOrWithoutANativeExecutable() {
-        assertThat(bench("native", "--runs=2")).containsPattern("JVM +16 +2 ");
+        assertThat(bench("native", "--sizes=16", "--runs=2")).containsPattern("JVM +16 +2 ");
     }
 
-    private static String bench(String what, String runs) {
+    @Test
+    void theLiveMonthUpdatesEveryMachine() {
+        assertThat(bench("live", "--sizes=200", "--seed=1")).contains("200 of 200 machines got");
+    }
+
+    private static String bench(String what, String sizes, String option) {
         Cli.Result result =
-                Cli.inTarget(what).start("bench", what, "--sizes=16", runs).await(Duration.ofMinutes(30));
+                Cli.inTarget(what).start("bench", what, sizes, option).await(Duration.ofMinutes(30));
         assertThat(result.exitCode())
                 .as("%s%n%s", result.out(), String.join("\n", result.err()))
                 .isZero();
